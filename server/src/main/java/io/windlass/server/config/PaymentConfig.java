@@ -1,8 +1,8 @@
 package io.windlass.server.config;
 
-import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.payment.state.PaymentSettings.Fault;
-import io.windlass.features.payment.state.PaymentSettings.Stripe;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings.Fault;
+import io.windlass.features.payment.provider.PaymentSettings.Stripe;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;

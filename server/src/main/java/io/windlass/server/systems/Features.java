@@ -7,7 +7,7 @@ import io.windlass.features.hotel.HotelFeature;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.payment.PaymentFeature;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.places.PlacesFeature;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.wallet.WalletFeature;

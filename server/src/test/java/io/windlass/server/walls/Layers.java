@@ -28,9 +28,9 @@ final class Layers {
     private static final Set<String> EXPORTED = Set.of(
             // Payments and hotels order transfers, and hotels order payments.
             "features.wallet.orders",
-            "features.payment.rules.PaymentOrder",
+            "features.payment.orders.PaymentOrder",
             "features.payment.state.PaymentOutcome",
-            "features.payment.state.PaymentSettings",
+            "features.payment.provider.PaymentSettings",
             // The server configures metrics, and connects it with the log and the other
             // nodes.
             "metrics.alerting.Entries",

@@ -145,6 +145,8 @@ class ListsIT {
         List<String> lists = paths.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(path -> parameters(path).contains("cursor"))
+                // Retries change the stuck items during a walk; the features walk those lists on their own clock.
+                .filter(path -> !path.endsWith("/stuck"))
                 .toList();
         assertTrue(lists.size() >= 41, lists::toString);
         assertAll(lists.stream().map(path -> () -> walk(path)));

@@ -125,7 +125,7 @@ class BookingMutantsTest {
                         "went back"),
                 bug(
                         "an order can be paid twice",
-                        "payment/rules/ShopCommand",
+                        "payment/charges/ShopCommand",
                         "other.isOpen() || other.isPaid()",
                         "other.isOpen()",
                         "charged twice"),
@@ -144,7 +144,7 @@ class BookingMutantsTest {
                 Rules.class,
                 bug(
                         "a second payment of an order charges again",
-                        "payment/rules/ShopCommand",
+                        "payment/charges/ShopCommand",
                         "other.isOpen() || other.isPaid()",
                         "other.isOpen()",
                         "an order is paid twice"),
@@ -156,25 +156,25 @@ class BookingMutantsTest {
                         "the ledger differs"),
                 bug(
                         "refunds in parts are not added up",
-                        "payment/rules/RefundOrder",
+                        "payment/refunds/RefundOrder",
                         "payment.isPaid() ? order.left()",
                         "payment.isPaid() ? order.amount()",
                         "more is refunded than was paid"),
                 bug(
                         "the seller gets the fee as well",
-                        "payment/state/Income",
+                        "payment/charges/Income",
                         "-left, left - fee, 0)",
                         "-left, left, 0)",
                         "payable"),
                 bug(
                         "a request is repeated after Stripe has forgotten its key",
-                        "payment/state/StripeRequest",
+                        "payment/provider/StripeRequest",
                         "nowNanos - retry().firstNanos() > PLAN.totalNanos()",
                         "false",
                         "the provider has another sum"),
                 bug(
                         "a lost answer fails a payout",
-                        "payment/rules/StripeEvent",
+                        "payment/payouts/PayoutEvent",
                         "answer.isRefused()",
                         "!answer.isAbsent()",
                         "the provider has another sum"));
@@ -187,13 +187,13 @@ class BookingMutantsTest {
                 Rules.class,
                 bug(
                         "a failed refund stays booked",
-                        "payment/state/Refunds",
+                        "payment/refunds/Refunds",
                         "claiming.restore(refund, purpose)",
                         "claiming.note(reason)",
                         "the provider has another sum"),
                 bug(
                         "a lost dispute goes back to the seller",
-                        "payment/state/Dispute",
+                        "payment/disputes/Disputes",
                         "after.in(Status.LOST) - before.in(Status.LOST)",
                         "0",
                         "the provider has another sum"),
@@ -206,13 +206,13 @@ class BookingMutantsTest {
                         .tryingFirst(1_026),
                 bug(
                         "a balance transaction is booked in each round",
-                        "payment/state/BalanceEntries",
+                        "payment/reports/BalanceEntries",
                         "payment.isPresent() || isForeign || !isOfIntent",
                         "!isOfIntent",
                         ""),
                 bug(
                         "test money stays in the plain accounts",
-                        "payment/state/Sorting",
+                        "payment/modes/Sorting",
                         "!payment.isBooked() || from.equals(to)",
                         "true",
                         "the ledger differs"));

@@ -2,7 +2,7 @@ package io.windlass.server.simulation.payment;
 
 import io.windlass.features.hotel.HotelFeature;
 import io.windlass.features.payment.PaymentFeature;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.server.simulation.harness.Chance;

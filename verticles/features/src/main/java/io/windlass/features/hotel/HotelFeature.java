@@ -13,7 +13,7 @@ import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Stay;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;

@@ -20,7 +20,7 @@
  * <p>Money moves by orders to the wallet ({@link
  * io.windlass.features.wallet.orders.TransferOrder}): a reservation is PAID if and only if the
  * transfer was, whatever is killed in between. A guest who pays at the provider does so by an order
- * to the payment system ({@link io.windlass.features.payment.rules.PaymentOrder}), which reports
+ * to the payment system ({@link io.windlass.features.payment.orders.PaymentOrder}), which reports
  * the charge. A charge for a cancelled reservation is refunded.
  *
  * <p>A paid stay goes on to CHECKED_IN and CHECKED_OUT, or to NO_SHOW. Its taxes and the money of

@@ -1,6 +1,19 @@
 package io.windlass.features.payment;
 
 import io.windlass.features.payment.api.PaymentEndpoints;
+import io.windlass.features.payment.charges.ShopCommand;
+import io.windlass.features.payment.charges.ShopEvent;
+import io.windlass.features.payment.modes.ModeCommand;
+import io.windlass.features.payment.modes.ModeEvent;
+import io.windlass.features.payment.orders.OrderCommand;
+import io.windlass.features.payment.orders.OrderEvent;
+import io.windlass.features.payment.payouts.PayoutCommand;
+import io.windlass.features.payment.payouts.PayoutEvent;
+import io.windlass.features.payment.postings.PostingCommand;
+import io.windlass.features.payment.postings.PostingEvent;
+import io.windlass.features.payment.postings.SettleTransfer;
+import io.windlass.features.payment.postings.TransferSettled;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.reconciliation.BookCommand;
 import io.windlass.features.payment.reconciliation.BookEvent;
 import io.windlass.features.payment.reconciliation.BookPages;
@@ -8,32 +21,25 @@ import io.windlass.features.payment.reconciliation.ReconciliationSteps;
 import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.reconciliation.RunEvent;
 import io.windlass.features.payment.reconciliation.Upload;
-import io.windlass.features.payment.rules.ModeCommand;
-import io.windlass.features.payment.rules.ModeEvent;
-import io.windlass.features.payment.rules.OrderCommand;
-import io.windlass.features.payment.rules.OrderEvent;
-import io.windlass.features.payment.rules.RefundOrder;
-import io.windlass.features.payment.rules.ReportCommand;
-import io.windlass.features.payment.rules.ReportEvent;
-import io.windlass.features.payment.rules.RiskCalls;
-import io.windlass.features.payment.rules.RiskCommand;
-import io.windlass.features.payment.rules.RiskEvent;
-import io.windlass.features.payment.rules.SellerCommand;
-import io.windlass.features.payment.rules.SellerEvent;
-import io.windlass.features.payment.rules.SettleTransfer;
-import io.windlass.features.payment.rules.ShopCommand;
-import io.windlass.features.payment.rules.ShopEvent;
-import io.windlass.features.payment.rules.StripeCommand;
-import io.windlass.features.payment.rules.StripeEvent;
-import io.windlass.features.payment.rules.TransferSettled;
+import io.windlass.features.payment.refunds.RefundCommand;
+import io.windlass.features.payment.refunds.RefundEvent;
+import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.reports.ReportCommand;
+import io.windlass.features.payment.reports.ReportEvent;
+import io.windlass.features.payment.reports.StripeCommand;
+import io.windlass.features.payment.reports.StripeEvent;
+import io.windlass.features.payment.risk.RiskCalls;
+import io.windlass.features.payment.risk.RiskCommand;
+import io.windlass.features.payment.risk.RiskEvent;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.FaultEvent;
 import io.windlass.features.payment.sandbox.PaymentEffects;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.sandbox.ProviderEvent;
+import io.windlass.features.payment.sellers.SellerCommand;
+import io.windlass.features.payment.sellers.SellerEvent;
 import io.windlass.features.payment.state.PaymentRejection;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.SandboxCharge;
@@ -71,6 +77,9 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
                                     RefundOrder.class,
                                     ProviderCommand.class,
                                     SellerCommand.class,
+                                    PayoutCommand.class,
+                                    RefundCommand.class,
+                                    PostingCommand.class,
                                     BookCommand.class,
                                     StripeCommand.class,
                                     OrderCommand.class,
@@ -90,6 +99,9 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
                             ShopEvent.class,
                             ProviderEvent.class,
                             SellerEvent.class,
+                            PayoutEvent.class,
+                            RefundEvent.class,
+                            PostingEvent.class,
                             BookEvent.class,
                             StripeEvent.class,
                             OrderEvent.class,
@@ -196,12 +208,12 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
                         due.add(new ProviderCommand.LookUp(one.id(), one.retry().attempts())));
         committed.payoutsByTime.due(deadlines, DUE_MAX).stream()
                 .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, deadlines.nowNanos()))
-                .forEach(one -> due.add(new SellerCommand.EndPayout(one.id())));
+                .forEach(one -> due.add(new PayoutCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
                 .due(deadlines, DUE_MAX)
                 .forEach(one -> due.add(
-                        new SellerCommand.PostAgain(one.id(), one.retry().attempts())));
+                        new PostingCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, settings, deadlines).failures());

@@ -20,8 +20,22 @@
  *   reconciliation   settlement files, mismatches, the audit of the ledger
  *   stripe           requests to Stripe, and its webhooks
  *   sandbox          the built-in provider, and the delivery of webhooks
- *   rules            commands and events of payments, refunds, sellers, payouts and risk checks
- *   state            rows, their answers, and the accounts in the wallet
+ *   legacy           rules that only replay old events
+ *   orders           the payments that other systems order
+ *   risk             risk rules, and reviews by an outside service
+ *   reports          the provider's reports and balance transactions
+ *   charges          opening, charging, cancelling and delivering
+ *   refunds          refunds, from the request to the provider's last word
+ *   disputes         disputes and chargebacks
+ *   claims           the division of withdrawn money among the orders of a payment
+ *   payouts          payouts to sellers
+ *   sellers          sellers and their statements
+ *   modes            a tenant's change of provider or mode
+ *   postings         outcomes and retries of transfers in the wallet
+ *   queries          reads by id, and the paging of lists
+ *   state            the tables that all subjects share, and the accounts in the wallet
+ *   settlement       the entries, days and mismatches that reconciliations compare
+ *   provider         providers, their settings and their accounts
  * </pre>
  */
 package io.windlass.features.payment;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.payment.PaymentFeature;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;

@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Payments, refunds and arrivals. */
 class PaidStaysTest {
     private static final String FIRST = "2027-03-01";
+    private static final String SECOND = "2027-03-02";
     private static final String THIRD = "2027-03-03";
 
     private final House house = House.with(2, "250", "alice", "bob");
@@ -105,6 +107,22 @@ class PaidStaysTest {
         assertTrue(dryRun(draft).contains("\"refund\":\"100.00\""));
         house.called().pass(Duration.ofHours(3));
         assertTrue(dryRun(draft).contains("\"refund\":\"0.00\""));
+    }
+
+    @Test
+    void stuckRefundsComeInPages() {
+        List<String> drafts = Stream.of(house.draft(FIRST, SECOND), house.draft(SECOND, THIRD))
+                .sorted()
+                .toList();
+        drafts.forEach(draft -> house.pay(draft, "alice"));
+        freeze("freeze", "direction", "credit");
+        drafts.forEach(house::cancel);
+
+        String first = house.hotel("GET /v1/reservations/stuck", "limit", "1");
+        String second = house.hotel("GET /v1/reservations/stuck", "cursor", drafts.get(0));
+
+        assertTrue(first.contains("\"next_cursor\":\"" + drafts.get(0)) && !first.contains(drafts.get(1)), first);
+        assertTrue(second.contains(drafts.get(1)) && !second.contains(drafts.get(0)), second);
     }
 
     @Test

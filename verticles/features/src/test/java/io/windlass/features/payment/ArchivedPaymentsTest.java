@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.payment.api.ListStuck;
-import io.windlass.features.payment.rules.ModeCommand;
-import io.windlass.features.payment.rules.StripeCommand;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.modes.ModeCommand;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.refunds.RefundCommand;
+import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.kernel.effect.Retry;
@@ -199,7 +200,7 @@ class ArchivedPaymentsTest {
         int[] attempts = {0};
         shop.node.payments.read(() -> {
             attempts[0]++;
-            return new ListStuck(0).ask(shop.committed(), shop.node.committedMoment());
+            return new ListStuck(0, 1_000, Optional.empty()).ask(shop.committed(), shop.node.committedMoment());
         });
 
         assertTrue(attempts[0] <= 4, attempts[0] + " attempts");
@@ -224,7 +225,22 @@ class ArchivedPaymentsTest {
         Supplier<Retry> retry =
                 () -> shop.committed().refunding.find(refund).orElseThrow().retry();
         while (!retry.get().isOver()) {
-            shop.submit(new StripeCommand.NoteRefund(refund, retry.get().attempts(), false, "status 400", false));
+            shop.submit(new RefundCommand.NoteRefund(refund, retry.get().attempts(), false, "status 400", false));
         }
+    }
+
+    @Test
+    void stuckRefundsComeInPages() {
+        Shop shop = new Shop(Shop.STRIPE);
+        List.of("s-2", "s-0", "s-1").forEach(id -> refundInVain(shop, id));
+
+        String first = shop.call("GET /v1/payments/stuck", "limit", "2");
+        String cursor = first.replaceAll(".*next_cursor.:.([^\"]*).*", "$1");
+        String second = shop.call("GET /v1/payments/stuck", "cursor", cursor);
+
+        assertHas(first + second, "'payment_id':'s-0'", "'payment_id':'s-1'", "'payment_id':'s-2'");
+        assertEquals(3, (first + second).split("refund_id", -1).length - 1);
+        assertEquals(1, second.split("refund_id", -1).length - 1);
+        assertHas(second, "'next_cursor':null");
     }
 }

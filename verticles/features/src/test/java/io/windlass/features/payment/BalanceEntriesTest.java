@@ -3,9 +3,9 @@ package io.windlass.features.payment;
 import static io.windlass.features.payment.Shop.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.payment.provider.ProviderTotal;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Ledger;
-import io.windlass.features.payment.state.ProviderTotal;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.kernel.effect.HttpCall;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.windlass.features.payment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;

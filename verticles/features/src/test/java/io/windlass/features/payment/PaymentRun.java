@@ -3,24 +3,25 @@ package io.windlass.features.payment;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.api.ListStuck;
-import io.windlass.features.payment.rules.RefundOrder;
-import io.windlass.features.payment.rules.ReportEvent;
-import io.windlass.features.payment.rules.SellerCommand;
-import io.windlass.features.payment.rules.ShopCommand;
-import io.windlass.features.payment.rules.StripeEvent;
+import io.windlass.features.payment.charges.ShopCommand;
+import io.windlass.features.payment.payouts.PayoutCommand;
+import io.windlass.features.payment.payouts.PayoutEvent;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.reports.ReportEvent;
 import io.windlass.features.payment.sandbox.Card;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.Happening;
 import io.windlass.features.payment.sandbox.PaymentEffects;
 import io.windlass.features.payment.sandbox.ProviderCommand;
+import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -150,7 +151,7 @@ public final class PaymentRun {
 
     private void payOut(Payout.Id id, String seller, String amount) {
         int before = node.log().size();
-        submit(new SellerCommand.RequestPayout(id, seller, amount, psp(), false));
+        submit(new PayoutCommand.RequestPayout(id, seller, amount, psp(), false));
         if (node.log().size() > before + 1) {
             disputesBefore.put(id, node.payments.read(invariants::disputesOfPaid));
         }
@@ -168,7 +169,7 @@ public final class PaymentRun {
         List<Event<?>> events = node.log().subList(before, node.log().size()).stream()
                 .filter(event -> !event.getClass().getSimpleName().equals("Archived"))
                 .toList();
-        if (events.size() == 1 && events.get(0) instanceof StripeEvent.TransferRequested released) {
+        if (events.size() == 1 && events.get(0) instanceof PayoutEvent.TransferRequested released) {
             invariants.checkRelease(
                     released.cause().id(), disputesBefore.get(released.cause().id()));
         }
@@ -324,15 +325,15 @@ public final class PaymentRun {
     }
 
     private void repeatStuck() {
-        var found = (Finding.Found<Payments>)
-                node.payments.read(() -> new ListStuck(0).ask(node.payments.committed, node.committedMoment()));
+        var found = (Finding.Found<Payments>) node.payments.read(
+                () -> new ListStuck(0, 1_000, Optional.empty()).ask(node.payments.committed, node.committedMoment()));
         var stuck = (ListStuck.Stuck) ((Answer.Accepted) found.answer()).document();
         stuck.payments().forEach(one -> submit(new ProviderCommand.RetryPayment(Shop.id(one.paymentId()), "stuck")));
         stuck.refunds()
                 .forEach(one -> submit(new RefundOrder(
                         one.id(), one.paymentId(), one.orderId(), one.money().amount())));
         stuck.payouts()
-                .forEach(one -> submit(new SellerCommand.PayOut(
+                .forEach(one -> submit(new PayoutCommand.PayOut(
                         one.id(), one.sellerId(), one.money().amount(), true)));
     }
 

@@ -2,9 +2,9 @@ package io.windlass.features.payment;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.payment.state.PaymentSettings.Stripe;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Announcement;

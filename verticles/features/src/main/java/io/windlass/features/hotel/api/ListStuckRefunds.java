@@ -2,60 +2,74 @@ package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Lists the reservations of a tenant whose guest lacks a refund. */
-record ListStuckRefunds(int tenant) implements Plan<Hotels> {
-    static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
-            626,
-            Endpoint.Method.GET,
-            "/v1/reservations/stuck",
-            Endpoint.Scope.READ,
-            "Lists the reservations whose refund was refused",
-            List.of(),
-            Optional.empty(),
-            new Verb.Ask<>(
-                    RecordEndpoint.result(StuckReservations.class),
-                    request -> Read.good(new ListStuckRefunds(request.tenant()))));
+record ListStuckRefunds(
+        @Tenant int tenant,
 
-    private static final int COUNT_MAX = 1_000;
+        @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "1000")
+        int limit,
 
-    /** The answer. */
+        @Pages.Cursor Optional<String> cursor)
+        implements Plan<Hotels> {
+
+    static final Endpoint<Hotels> ENDPOINT = RecordEndpoint.get(
+                    626,
+                    "/v1/reservations/stuck",
+                    Endpoint.Scope.READ,
+                    "Lists the reservations whose refund was refused")
+            .reads(ListStuckRefunds.class, StuckReservations.class, (list, request) -> list);
+
+    /** A page of the list. */
     record StuckReservations(
-            @Property("Up to 1,000 reservations.") List<Booking> reservations) implements RecordDocument {}
+            @Property("The reservations, by id.") List<Booking> reservations,
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     @Override
     public Step<Hotels, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, new Look(tenant, COUNT_MAX))
-                .map(parts ->
-                        parts.stream().flatMap(List::stream).limit(COUNT_MAX).toList())
-                .map(found -> Answer.done(new StuckReservations(found)));
+        RowLookup<Hotels, List<Booking>> look =
+                cursor.isEmpty() ? new Look(tenant, limit + 1) : new LookAfter(tenant, limit + 1, cursor);
+        return Plan.readAll(partitions, look).map(this::page);
     }
 
+    private Answer page(List<List<Booking>> parts) {
+        List<Booking> all = Pages.joined(parts, ListStuckRefunds::id);
+        return Answer.done(new StuckReservations(
+                all.stream().limit(limit).toList(), Pages.next(all, limit, ListStuckRefunds::id)));
+    }
+
+    private static String id(Booking booking) {
+        return booking.id().reservationId();
+    }
+
+    /** The first page, in the form that nodes of 0.3.0 know. */
     private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
         @Override
         public List<Booking> read(Hotels committed, Moment now) {
-            Stream<Reservation> changed = committed
+            return new LookAfter(tenant, room, Optional.empty()).read(committed, now);
+        }
+    }
+
+    private record LookAfter(int tenant, int count, Optional<String> cursor)
+            implements RowLookup<Hotels, List<Booking>> {
+        @Override
+        public List<Booking> read(Hotels committed, Moment now) {
+            return committed
                     .agenda
-                    .stuck(tenant, room)
-                    .map(id -> committed.reservations.find(id).orElseThrow());
-            return Stream.concat(committed.refused.all(committed), changed)
-                    .filter(one -> one.id().tenant() == tenant)
-                    .limit(room)
-                    .map(one -> Booking.of(one, committed))
+                    .stuck(tenant, cursor, count)
+                    .map(id -> Booking.of(committed.reservations.find(id).orElseThrow(), committed))
                     .toList();
         }
     }

@@ -9,7 +9,7 @@ import io.windlass.features.hotel.rules.MakeDraftOnce;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;

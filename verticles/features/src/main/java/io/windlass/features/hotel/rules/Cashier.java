@@ -13,7 +13,7 @@ import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.RefusedRefunds;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.effect.Retry;

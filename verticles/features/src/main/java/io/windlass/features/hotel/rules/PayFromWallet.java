@@ -3,7 +3,7 @@ package io.windlass.features.hotel.rules;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;

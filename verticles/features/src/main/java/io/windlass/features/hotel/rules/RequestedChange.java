@@ -2,7 +2,7 @@ package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;

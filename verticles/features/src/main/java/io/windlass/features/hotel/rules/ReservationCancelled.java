@@ -5,7 +5,7 @@ import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;

@@ -7,7 +7,7 @@ import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Online;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.hotel.state.Stay;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;

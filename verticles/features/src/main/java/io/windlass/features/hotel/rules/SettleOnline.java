@@ -3,7 +3,7 @@ package io.windlass.features.hotel.rules;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Arrival;

@@ -6,7 +6,7 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Tax;
-import io.windlass.features.payment.rules.PaymentOrder;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;

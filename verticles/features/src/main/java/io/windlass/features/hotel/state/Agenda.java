@@ -2,8 +2,10 @@ package io.windlass.features.hotel.state;
 
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.PartialIndex;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Deadlines;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -12,14 +14,23 @@ public final class Agenda {
     private final GroupIndex<Reservation> byRelease;
     private final GroupIndex<Folio> foliosByRelease;
     private final GroupIndex<Folio> foliosByRetry;
-    private final GroupIndex<Folio> stuckFolios;
+    private final PartialIndex<Folio> stuckFolios;
+    private final PartialIndex<Reservation> refused;
 
     Agenda(Records<Reservation.Id, Reservation> reservations, Records<Reservation.Id, Folio> folios) {
         this.byRelease = scheduled(reservations, Reservation::releaseNanos);
         this.foliosByRelease = scheduled(folios, one -> one.schedule().releaseNanos());
         this.foliosByRetry = scheduled(folios, one -> one.schedule().retryNanos());
-        this.stuckFolios = new GroupIndex<>(
-                folios, one -> one.schedule().isStuck() ? one.id().tenant() : GroupIndex.NONE, one -> 0);
+        this.stuckFolios = new PartialIndex<>(
+                folios,
+                one -> one.schedule().isStuck(),
+                one -> one.id().tenant(),
+                one -> one.id().reservationId());
+        this.refused = new PartialIndex<>(
+                reservations,
+                one -> one.money().giving() == Reservation.Giving.REFUSED,
+                one -> one.id().tenant(),
+                one -> one.id().reservationId());
     }
 
     /** The reservations whose card money is due for release. */
@@ -35,9 +46,13 @@ public final class Agenda {
         return foliosByRetry.due(0, deadlines, limit).stream().map(Folio::id);
     }
 
-    /** The reservations of a tenant with a movement that is a refused refund. */
-    public Stream<Reservation.Id> stuck(int tenant, int limit) {
-        return stuckFolios.between(tenant, 0, 0, limit).stream().map(Folio::id);
+    /** The first reservations of a tenant after {@code cursor} that have a refused refund, by id. */
+    public Stream<Reservation.Id> stuck(int tenant, Optional<String> cursor, int count) {
+        return Stream.concat(refused.names(tenant, cursor, count), stuckFolios.names(tenant, cursor, count))
+                .distinct()
+                .sorted()
+                .limit(count)
+                .map(id -> new Reservation.Id(tenant, id));
     }
 
     private static <R> GroupIndex<R> scheduled(Records<?, R> records, ToLongFunction<R> time) {

@@ -1,7 +1,7 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.features.hotel.state.Reservation.Status;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;

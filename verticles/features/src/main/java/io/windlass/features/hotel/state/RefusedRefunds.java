@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The committed reservations whose refund was refused. The times of their next attempts are only in
@@ -40,10 +39,6 @@ public final class RefusedRefunds implements RecordFollower<Reservation> {
     @Override
     public long memoryBytes() {
         return (long) rows.size() * ENTRY_BYTES;
-    }
-
-    public Stream<Reservation> all(Hotels committed) {
-        return rows.keySet().stream().map(committed.reservations::at);
     }
 
     /**

@@ -1,8 +1,13 @@
 package io.windlass.features.payment.api;
 
-import io.windlass.features.payment.rules.ListPayments;
-import io.windlass.features.payment.rules.ListWalk;
-import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.disputes.ListDisputes;
+import io.windlass.features.payment.payouts.ListPayouts;
+import io.windlass.features.payment.queries.ListPayments;
+import io.windlass.features.payment.queries.ListWalk;
+import io.windlass.features.payment.queries.Listing;
+import io.windlass.features.payment.refunds.ListRefunds;
+import io.windlass.features.payment.sellers.ListSellers;
+import io.windlass.features.payment.sellers.SellerStatement;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.record.Pages;

@@ -8,10 +8,11 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeSession;
+import io.windlass.features.payment.state.StuckRows;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordDocument;
@@ -21,11 +22,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists the work that retries could not finish and an operator must look at. */
-public record ListStuck(@Tenant int tenant) implements Question<Payments> {
+/** Lists the work that retries could not finish and an operator must look at. All kinds share one order, by id. */
+public record ListStuck(
+        @Tenant int tenant,
+
+        @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "1000")
+        int limit,
+
+        @Pages.Cursor Optional<String> cursor)
+        implements Question<Payments> {
     private static final String NO_RESULT = "no result yet";
-    private static final int COUNT_MAX = 1_000;
-    private static final int ALL_MAX = 100_000;
 
     /** A debit takes up to 14 business days. */
     private static final long DEBIT_NANOS = 30 * 86_400_000_000_000L;
@@ -44,7 +50,9 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
             List<StuckPayout> payouts,
 
             @Property("Transfers that the wallet has refused.")
-            List<StuckTransfer> transfers)
+            List<StuckTransfer> transfers,
+
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** A payment that may have been charged. */
@@ -149,70 +157,53 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
 
     @Override
     public Finding<Payments> ask(Payments committed, Moment now) {
-        return new Finding.Found<>(Answer.done(
-                new Stuck(payments(committed), refunds(committed), payouts(committed, now), transfers(committed))));
-    }
-
-    private List<StuckPayment> payments(Payments committed) {
-        long unknown = Payments.statusGroup(tenant, Payment.Status.UNKNOWN);
-        Stream<Payment> givenUp = committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
-                .filter(one -> one.retry().isOver());
-        Stream<Payment> overdue = committed.sessionsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
-                .filter(one -> one.id().tenant() == tenant && one.isOverdue())
-                .flatMap(one -> unlessDebit(committed, one).stream());
-        return Stream.concat(givenUp, overdue)
-                .limit(COUNT_MAX)
+        StuckRows rows = committed.stuck;
+        Optional<String> last = rows.pageEnd(tenant, cursor, limit);
+        Stream<Payment> overdue =
+                rows.sessions.between(tenant, cursor, last).flatMap(one -> unlessDebit(committed, one).stream());
+        List<StuckPayment> payments = Stream.concat(rows.payments.between(tenant, cursor, last), overdue)
                 .map(StuckPayment::of)
                 .toList();
+        List<StuckPayout> payouts = rows.payouts
+                .between(tenant, cursor, last)
+                .filter(one -> one.isStuck(committed) || one.dueNanos() <= now.timeNanos() - PAYOUT_NANOS)
+                .map(one -> StuckPayout.of(one.shown(committed)))
+                .toList();
+        List<StuckTransfer> transfers = rows.postings
+                .between(tenant, cursor, last)
+                .map(StuckTransfer::of)
+                .toList();
+        return new Finding.Found<>(
+                Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last)));
     }
 
-    /** The payment of a session, unless it is a debit within its usual time. */
-    private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
-        Payment payment = committed.payments.find(session.id()).orElseThrow();
-        boolean isUsual = payment.status() == Payment.Status.PROCESSING
-                && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
-        return isUsual ? Optional.empty() : Optional.of(payment);
-    }
-
-    private List<StuckRefund> refunds(Payments committed) {
-        Stream<Refund> givenUp = committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                .filter(one -> one.id().tenant() == tenant)
+    private List<StuckRefund> refunds(Payments committed, Optional<String> last) {
+        Stream<Refund> givenUp = committed
+                .stuck
+                .refunds
+                .between(tenant, cursor, last)
                 .map(one -> committed.refunds.find(one.id()).orElseThrow());
         // The payment of a stuck refund may be archived.
         RecordArchive archive = committed.archive();
         Stream<Refund> owed = archive
                 .readEach(
-                        committed.books.unreturned.between(tenant, tenant, ALL_MAX),
+                        committed.stuck.unreturned.between(tenant, cursor, last).toList(),
                         one -> committed.refunds.find(one.id()).filter(refund -> isOwed(committed, refund)))
                 .stream()
                 .flatMap(Optional::stream);
-        return archive.readEach(
-                Stream.concat(givenUp, owed).limit(COUNT_MAX).toList(), one -> StuckRefund.of(one.shown(committed)));
+        return archive.readEach(Stream.concat(givenUp, owed).toList(), one -> StuckRefund.of(one.shown(committed)));
+    }
+
+    /** The payment of a session, unless it is a debit within its usual time. */
+    private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
+        Payment payment = committed.payment(session.id());
+        boolean isUsual = payment.status() == Payment.Status.PROCESSING
+                && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
+        return isUsual ? Optional.empty() : Optional.of(payment);
     }
 
     private static boolean isOwed(Payments committed, Refund refund) {
-        Payment payment = committed.payments.find(refund.payment()).orElseThrow();
+        Payment payment = committed.payment(refund.payment());
         return committed.books.standing(payment).unallocated() > 0;
-    }
-
-    private List<StuckPayout> payouts(Payments committed, Moment now) {
-        Stream<Payout> givenUp = committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                .map(one -> committed.payouts.find(one.id()).orElseThrow())
-                .filter(one -> one.isStuck(committed));
-        return Stream.concat(
-                        givenUp, committed.payoutsByTime.between(0, now.timeNanos() - PAYOUT_NANOS, ALL_MAX).stream())
-                .filter(one -> one.id().tenant() == tenant)
-                .limit(COUNT_MAX)
-                .map(one -> one.shown(committed))
-                .map(StuckPayout::of)
-                .toList();
-    }
-
-    private List<StuckTransfer> transfers(Payments committed) {
-        return committed.postingsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
-                .filter(one -> one.tenant() == tenant)
-                .limit(COUNT_MAX)
-                .map(StuckTransfer::of)
-                .toList();
     }
 }

@@ -1,40 +1,39 @@
 package io.windlass.features.payment.api;
 
-import io.windlass.features.payment.rules.Home;
-import io.windlass.features.payment.rules.ModeCommand;
-import io.windlass.features.payment.rules.ProviderView;
-import io.windlass.features.payment.rules.RiskCommand;
-import io.windlass.features.payment.rules.SellerCommand;
-import io.windlass.features.payment.rules.ShopCommand;
+import io.windlass.features.payment.charges.ShopCommand;
+import io.windlass.features.payment.modes.ModeCommand;
+import io.windlass.features.payment.payouts.PayoutCommand;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.StripeAccount;
+import io.windlass.features.payment.queries.ProviderView;
+import io.windlass.features.payment.risk.RiskCommand;
+import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentDetails;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
-import io.windlass.features.payment.state.StripeAccount;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Endpoints that complete a request with currencies, settings or secrets. */
 final class NewRequests {
-    private static final int PERCENT = 100;
 
     private static final RecordRequest<NewSeller> SELLER =
             RecordRequest.of(NewSeller.class, Endpoint.Method.PUT, PaymentEndpoints.SELLER);
@@ -76,10 +75,7 @@ final class NewRequests {
         }
 
         private static int fee(String feePercent) {
-            int point = feePercent.indexOf('.');
-            String whole = point < 0 ? feePercent : feePercent.substring(0, point);
-            String rest = point < 0 ? "" : feePercent.substring(point + 1);
-            return Integer.parseInt(whole) * PERCENT + Integer.parseInt((rest + "00").substring(0, 2));
+            return new BigDecimal(feePercent).movePointRight(2).intValueExact();
         }
     }
 
@@ -173,8 +169,8 @@ final class NewRequests {
 
             @Property(value = "Whether you have paid the seller yourself.", defaultValue = "false")
             boolean manual) {
-        SellerCommand command(PaymentSettings settings) {
-            return new SellerCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual);
+        PayoutCommand command(PaymentSettings settings) {
+            return new PayoutCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual);
         }
     }
 
@@ -188,7 +184,7 @@ final class NewRequests {
     static Endpoint<Payments> putStripeAccount(String path) {
         return submits(
                 RecordEndpoint.put(729, path, Endpoint.Scope.OPERATE, "Sets the tenant's own account at Stripe"),
-                ACCOUNT,
+                NewAccount.class,
                 ProviderView.class,
                 (made, request) -> Read.good(new ModeCommand.PutStripeAccount(
                         new StripeAccount(made.tenant, made.secretKey, made.webhookSecret.orElse("")),
@@ -198,7 +194,7 @@ final class NewRequests {
     static Endpoint<Payments> putSeller(String path) {
         return submits(
                 RecordEndpoint.put(701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
-                SELLER,
+                NewSeller.class,
                 Seller.Shown.class,
                 NewSeller::command);
     }
@@ -233,24 +229,11 @@ final class NewRequests {
             Class<F> fields,
             Class<? extends Record> answer,
             BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
-        return submits(head, RecordRequest.of(fields, head.method(), head.path()), answer, command);
-    }
-
-    private static <F extends Record> Endpoint<Payments> submits(
-            RecordEndpoint head,
-            RecordRequest<F> form,
-            Class<? extends Record> answer,
-            BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
-        Verb.Reader<Verb.Intent<Payments>> reader =
-                request -> command.apply(form.read(request), request).then(made -> Home.submit(request.tenant(), made));
-        return new Endpoint<>(
-                head.number(),
-                head.method(),
-                head.path(),
-                head.access(),
-                head.summary(),
-                form.fields(),
-                Optional.empty(),
-                new Verb.Submit<>(RecordEndpoint.result(answer), List.of(Success.DONE, Success.CREATED), reader));
+        return head.submits(
+                fields,
+                answer,
+                (made, request) -> command.apply(made, request).then(Read::good),
+                Success.DONE,
+                Success.CREATED);
     }
 }

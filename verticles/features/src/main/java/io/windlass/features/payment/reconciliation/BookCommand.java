@@ -1,13 +1,13 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.rules.ShopCommand;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Correction;
-import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.UtcDay;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
@@ -68,7 +68,7 @@ public sealed interface BookCommand extends PaymentCommand {
         /** A payment that our book lacks is taken first; only the rest is a difference. */
         private Outcome<Payments> correct(Payments state, Mismatch mismatch) {
             boolean changesPayment = state.books.isOpen(id.tenant()) && mismatch.kind() != Mismatch.Kind.LEDGER;
-            if (changesPayment && Math.abs(mismatch.difference()) > ShopCommand.AMOUNT_MAX) {
+            if (changesPayment && Math.abs(mismatch.difference()) > Seller.AMOUNT_MAX) {
                 return Outcome.refused(PaymentRejection.AMOUNT_TOO_LARGE);
             }
             BookEvent corrected = changesPayment ? new BookEvent.EntryCorrected(this) : new BookEvent.Corrected(this);

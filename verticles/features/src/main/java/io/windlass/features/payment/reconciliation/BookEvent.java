@@ -1,24 +1,19 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Accounts;
-import io.windlass.features.payment.state.Adjustments;
+import io.windlass.features.payment.charges.Income;
+import io.windlass.features.payment.legacy.EarlyCorrections;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.state.Correction;
-import io.windlass.features.payment.state.Income;
-import io.windlass.features.payment.state.Ledger;
-import io.windlass.features.payment.state.Mismatch;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Psp;
-import io.windlass.features.payment.state.Purpose;
-import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
-import java.util.Optional;
 
 /** Events of settlement files and mismatches. */
 public sealed interface BookEvent extends PaymentEvent {
@@ -55,22 +50,8 @@ public sealed interface BookEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Mismatch mismatch = cause.close(state);
-            if (cause.action() == Mismatch.Action.ACCEPT) {
-                return;
-            }
-            Optional<Payment> unpaid =
-                    Correction.unbookedPayment(state, mismatch).filter(one -> mismatch.difference() == one.amount());
-            if (unpaid.isPresent()) {
-                new Income(state, unpaid.get(), moment).take(PAID_BY_FILE);
-            } else {
-                String code = mismatch.money().code();
-                state.ledger
-                        .entry(
-                                new Accounts(cause.id().tenant(), Psp.NONE, false),
-                                mismatch.money(),
-                                Purpose.of("correction"),
-                                moment)
-                        .move(Ledger.PROVIDER + code, Ledger.DIFFERENCES + code, mismatch.difference());
+            if (cause.action() == Mismatch.Action.CORRECT) {
+                EarlyCorrections.replay(state, mismatch, PAID_BY_FILE, moment);
             }
         }
 
@@ -123,7 +104,7 @@ public sealed interface BookEvent extends PaymentEvent {
         public void evolve(Payments state, Moment moment) {
             Mismatch mismatch = cause.close(state);
             if (Correction.unbookedPayment(state, mismatch).isEmpty()) {
-                new Adjustments(state, moment).correct(mismatch);
+                new Corrections(state, moment).correct(mismatch);
             }
         }
 

@@ -1,11 +1,11 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.queries.Home;
 import io.windlass.features.payment.sandbox.PaymentPages;
-import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Malformed;

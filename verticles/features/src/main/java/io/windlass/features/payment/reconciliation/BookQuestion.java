@@ -1,10 +1,10 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;

@@ -1,14 +1,13 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Adjustments;
-import io.windlass.features.payment.state.BookEntry;
-import io.windlass.features.payment.state.Mismatch;
-import io.windlass.features.payment.state.Mismatch.Kind;
+import io.windlass.features.payment.claims.Adjustments;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Mismatch.Kind;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

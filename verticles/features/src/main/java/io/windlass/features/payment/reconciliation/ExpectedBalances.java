@@ -1,6 +1,8 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Accounts;
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.ProviderTotal;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.FinishedRows;
 import io.windlass.features.payment.state.Ledger;
@@ -10,8 +12,6 @@ import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PayoutStanding;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Position;
-import io.windlass.features.payment.state.ProviderTotal;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.table.Cut;

@@ -1,6 +1,6 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.PostedBalances;

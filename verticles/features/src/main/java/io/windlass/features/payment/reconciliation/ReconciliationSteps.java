@@ -1,8 +1,8 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.feature.Effect;

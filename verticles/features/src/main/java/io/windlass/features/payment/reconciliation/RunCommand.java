@@ -1,10 +1,10 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Mismatch;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;

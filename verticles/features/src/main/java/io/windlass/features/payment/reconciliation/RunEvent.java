@@ -1,10 +1,10 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.Reconciliations;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;

@@ -1,10 +1,10 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.rules.Home;
+import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;

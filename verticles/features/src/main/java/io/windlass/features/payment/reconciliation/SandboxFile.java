@@ -1,7 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
 import io.windlass.base.wire.Timestamps;
-import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.settlement.SettlementItem;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.settlement.SettlementItem;
 import java.util.Arrays;
 
 /** A set of entries that keeps only 64 bits of SHA-256 for each, in open addressing. */

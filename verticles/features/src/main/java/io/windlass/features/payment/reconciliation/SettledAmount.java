@@ -1,7 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.rules.ShopCommand;
 import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.field.Read;
 import java.math.BigDecimal;
 import java.util.List;
@@ -131,7 +131,7 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
         return value(decimalMark)
                 .map(value -> value.movePointRight(scale).stripTrailingZeros())
                 .filter(units -> units.scale() <= 0
-                        && units.compareTo(BigDecimal.valueOf(ShopCommand.AMOUNT_MAX * Payment.ORDERS_MAX)) <= 0)
+                        && units.compareTo(BigDecimal.valueOf(Seller.AMOUNT_MAX * Payment.ORDERS_MAX)) <= 0)
                 .map(units -> Read.good(units.longValueExact()))
                 .orElseGet(() -> Read.bad(
                         Upload.UNREADABLE, "", "'" + text + "' is not an amount with up to " + scale + " decimals"));

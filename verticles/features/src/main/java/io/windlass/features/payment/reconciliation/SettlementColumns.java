@@ -1,8 +1,8 @@
 package io.windlass.features.payment.reconciliation;
 
 import io.windlass.base.csv.Row;
+import io.windlass.features.payment.settlement.SettlementItem.Kind;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.SettlementItem.Kind;
 import io.windlass.kernel.field.Read;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.windlass.features.payment.reconciliation;
 import io.windlass.base.csv.CsvFile;
 import io.windlass.base.csv.CsvReader;
 import io.windlass.base.csv.Row;
-import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.kernel.field.Read;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.rules.Home;
-import io.windlass.features.payment.rules.ModeCommand;
+import io.windlass.features.payment.modes.ModeCommand;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Psp;
-import io.windlass.features.payment.state.Reconciliation;
-import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;

@@ -1,9 +1,9 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Psp;
-import io.windlass.features.payment.state.Refunds;
 import io.windlass.features.payment.state.SandboxCharge;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -17,12 +17,12 @@ public sealed interface FaultEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.books.open(cause.id().tenant(), Psp.SANDBOX);
-            new Simulation(state, state.payments.find(cause.id()).orElseThrow(), cause, moment).happen();
+            new Simulation(state, state.payment(cause.id()), cause, moment).happen();
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.done(state.shown(state.payments.find(cause.id()).orElseThrow(), moment.position()));
+            return Answer.done(state.shown(state.payment(cause.id()), moment.position()));
         }
     }
 

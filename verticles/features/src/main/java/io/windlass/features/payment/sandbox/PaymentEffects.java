@@ -1,13 +1,13 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings.Fault;
+import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.payment.state.PaymentSettings.Fault;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingWebhook;
-import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.kernel.answer.Document;
@@ -119,7 +119,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, Deadl
         if (parcel.event().equals(WebhookEvents.REFUND_FAILED)) {
             return shown;
         }
-        Document payment = shown(committed.payments.find(refund.payment()).orElseThrow(), parcel);
+        Document payment = shown(committed.payment(refund.payment()), parcel);
         return out -> {
             payment.write(out);
             out.text("refund_id", refund.id().refundId());
@@ -134,10 +134,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, Deadl
     }
 
     private Payment payment(PendingWebhook parcel) {
-        return committed
-                .payments
-                .find(new Payment.Id(parcel.tenant(), parcel.subject()))
-                .orElseThrow();
+        return committed.payment(new Payment.Id(parcel.tenant(), parcel.subject()));
     }
 
     /** A webhook of the sandbox. Its signature covers the time, a dot and the body. */

@@ -1,13 +1,13 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.rules.Home;
-import io.windlass.features.payment.rules.PaymentQuestion;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.queries.PaymentQuestion;
 import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Endpoint.Method;

@@ -1,13 +1,13 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.state.Income;
+import io.windlass.features.payment.charges.Income;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.PendingWebhook;
-import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
@@ -70,7 +70,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
     record NoticeTaken(ProviderCommand.TakeNotice cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            new Income(state, state.payments.find(cause.id()).orElseThrow(), moment).take("paid");
+            new Income(state, state.payment(cause.id()), moment).take("paid");
         }
     }
 
@@ -79,7 +79,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
     record LookedUp(ProviderCommand.LookUp cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            Payment payment = state.payment(cause.id());
             long now = moment.timeNanos();
             if (state.sessions.contains(cause.id())) {
                 state.payments.put(payment.with(
@@ -113,7 +113,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
     record PaymentRetried(ProviderCommand.RetryPayment cause) implements ProviderEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            Payment payment = state.payment(cause.id());
             state.payments.put(payment.with(
                     payment.status(),
                     moment.timeNanos(),
@@ -123,7 +123,7 @@ public sealed interface ProviderEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            Payment payment = state.payments.find(cause.id()).orElseThrow();
+            Payment payment = state.payment(cause.id());
             return Answer.done(state.shown(payment, moment.position()));
         }
     }

@@ -1,21 +1,20 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.rules.ShopCommand;
-import io.windlass.features.payment.state.BalanceEntries;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.refunds.Refunds;
+import io.windlass.features.payment.reports.BalanceEntries;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Dispute;
-import io.windlass.features.payment.state.Income;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.ProviderReport;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RefundStanding;
 import io.windlass.features.payment.state.SandboxCharge;
-import io.windlass.features.payment.state.SettlementItem;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
@@ -118,8 +117,8 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
                 sendRefund(ProviderReport.Kind.REFUND_FAILED);
             }
             case DASHBOARD_REFUND -> {
-                String id = new Income(state, payment, moment)
-                        .freeId("re_" + moment.sequence())
+                String id = new Refunds(state, moment)
+                        .freeId(payment, "re_" + moment.sequence())
                         .refundId();
                 add(SettlementItem.Kind.REFUND, id, amount());
                 send(report(ProviderReport.Kind.REFUND_SUCCEEDED, id, amount()));
@@ -156,7 +155,7 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
 
     /** Books an entry of a payment. Called by events only. */
     static void book(Payments state, Payment.Id id, BalanceEntry entry, Moment moment) {
-        entries(state, id, moment).book(entry, state.payments.find(id).orElseThrow());
+        entries(state, id, moment).book(entry, state.payment(id));
     }
 
     private static BalanceEntries entries(Payments state, Payment.Id id, Moment moment) {
@@ -208,8 +207,7 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
     }
 
     private Read<Long> read(String field, Optional<String> text, long usual) {
-        return text.map(given -> ShopCommand.amount(
-                        state.seller(payment, payment.orders().get(0)), field, given))
+        return text.map(given -> state.seller(payment, payment.orders().get(0)).amount(field, given))
                 .orElse(Read.good(usual));
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -43,7 +44,7 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
         }
 
         /** The account for an entry that belongs to none of our payments and payouts. */
-        String account() {
+        public String account() {
             return account;
         }
     }

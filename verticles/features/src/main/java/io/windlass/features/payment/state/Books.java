@@ -1,5 +1,10 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.ProviderTotal;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.provider.TenantBooks;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -10,8 +15,8 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /**
- * The tables that keep the money of each provider and mode apart. The highest {@link Psp} that a
- * tenant has used has the plain account names; {@link Sorting} moves the others out.
+ * The tables that keep the money of each provider and mode apart. The highest {@code Psp} that a
+ * tenant has used has the plain account names; {@code Sorting} moves the others out.
  */
 public final class Books {
     static final List<RowType<?>> TABLES = List.of(
@@ -26,14 +31,11 @@ public final class Books {
     public final Records<ProviderTotal.Id, ProviderTotal> totals;
     public final SortedRecords<TenantBooks> tenantsByStage;
 
-    /** The failed refunds of late charges, by tenant. */
-    public final SortedRecords<RefundStanding> unreturned;
-
-    final Records<Payment.Id, PaymentStanding> payments;
-    final Records<Payout.Id, PayoutStanding> payouts;
-    final Records<Refund.Id, RefundStanding> refunds;
-    final Records<ModeBalance.Id, ModeBalance> balances;
-    final SortedRecords<ProviderTotal> totalsByTenant;
+    public final Records<Payment.Id, PaymentStanding> payments;
+    public final Records<Payout.Id, PayoutStanding> payouts;
+    public final Records<Refund.Id, RefundStanding> refunds;
+    public final Records<ModeBalance.Id, ModeBalance> balances;
+    public final SortedRecords<ProviderTotal> totalsByTenant;
     private final Payments state;
 
     Books(TableSource source, Payments state) {
@@ -46,10 +48,9 @@ public final class Books {
         this.totals = ProviderTotal.ROWS.in(source);
         this.tenantsByStage = tenants.sortedBy(one -> one.cursor().stage().code());
         this.totalsByTenant = totals.sortedBy(one -> one.id().tenant());
-        this.unreturned = refunds.sortedBy(one -> one.isUnreturned() ? one.id().tenant() : Long.MIN_VALUE);
     }
 
-    /** Whether the tenant has {@link TenantBooks}. */
+    /** Whether the tenant has {@code TenantBooks}. */
     public boolean isOpen(int tenant) {
         return tenants.contains(tenant);
     }
@@ -178,7 +179,7 @@ public final class Books {
     }
 
     /** Moves money from the provider's account to {@code id}. Called by events only. */
-    void book(ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
+    public void book(ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
         if (amount == 0) {
             return;
         }
@@ -209,7 +210,7 @@ public final class Books {
                     id, pending + morePending, payable + morePayable, paidOut + morePaidOut, disputed, claimedSequence);
         }
 
-        ModeBalance claimed(long moreDisputed, long sequence) {
+        public ModeBalance claimed(long moreDisputed, long sequence) {
             return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence);
         }
     }

@@ -12,8 +12,8 @@ import io.windlass.kernel.record.Property;
  * @param corrected by corrections; negative if the provider has more than the payment's amount
  */
 public record Claims(long refunded, long disputed, long lost, long corrected) {
-    static final Claims NONE = new Claims(0, 0, 0, 0);
-    static final int KINDS = 4;
+    public static final Claims NONE = new Claims(0, 0, 0, 0);
+    public static final int KINDS = 4;
 
     /** Claims as clients see them. */
     public record Shown(
@@ -26,11 +26,11 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
             @Property(value = "The amount that reconciliations have added; may be negative.", example = "0.00")
             String correction) {}
 
-    static Claims of(long[] kinds) {
+    public static Claims of(long[] kinds) {
         return new Claims(kinds[0], kinds[1], kinds[2], kinds[3]);
     }
 
-    long[] kinds() {
+    public long[] kinds() {
         return new long[] {refunded, disputed, lost, corrected};
     }
 
@@ -38,7 +38,7 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
         return refunded + disputed + lost + corrected;
     }
 
-    Claims plus(Claims more) {
+    public Claims plus(Claims more) {
         return new Claims(
                 refunded + more.refunded, disputed + more.disputed, lost + more.lost, corrected + more.corrected);
     }

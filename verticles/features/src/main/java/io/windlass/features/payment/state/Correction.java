@@ -1,5 +1,10 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
@@ -19,7 +24,7 @@ public record Correction(Id id, long total, long sequence) {
 
     /** Names the subject of a correction. */
     public record Id(int tenant, String subject, String currency) {
-        static Id of(Mismatch mismatch) {
+        public static Id of(Mismatch mismatch) {
             String subject = switch (mismatch.kind()) {
                 case LEDGER -> mismatch.reference();
                 case DUPLICATE -> "duplicate " + mismatch.entry().name();
@@ -85,7 +90,7 @@ public record Correction(Id id, long total, long sequence) {
     }
 
     /** Takes a correction of format 2 out of the differences. Called by events only. */
-    static void release(Payments state, Id id, Denomination money, Purpose purpose, Moment moment) {
+    public static void release(Payments state, Id id, Denomination money, Purpose purpose, Moment moment) {
         long total = state.reconciliations
                 .corrections
                 .find(id)
@@ -109,5 +114,16 @@ public record Correction(Id id, long total, long sequence) {
         state.ledger
                 .entry(new Accounts(tenant, Psp.NONE, false), mismatch.money(), purpose, moment)
                 .move(from, to, amount);
+    }
+
+    /**
+     * The corrections of one entry.
+     *
+     * @param total minor units that the provider has beyond our entry
+     * @param paymentId the payment that bears them; empty for the account of differences
+     */
+    public record Adjustment(Id id, long total, String paymentId, Psp psp) {
+        static final RecordTable<Correction.Id, Adjustment> ROWS =
+                RecordTable.of("payment-adjustments", Correction.Id.class, Adjustment.class);
     }
 }

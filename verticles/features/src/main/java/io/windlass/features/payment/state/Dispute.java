@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
@@ -9,8 +10,6 @@ import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A buyer's objection to a charge.
@@ -66,8 +65,13 @@ public record Dispute(
             return name();
         }
 
+        /** The webhook that announces it. */
+        public String event() {
+            return event;
+        }
+
         /** Whether the bank has taken the money at some time. */
-        boolean isChargeback() {
+        public boolean isChargeback() {
             return compareTo(OPEN) >= 0;
         }
     }
@@ -107,7 +111,7 @@ public record Dispute(
     }
 
     public Shown shown(Payments state) {
-        Payment payment = state.payments.find(payment()).orElseThrow();
+        Payment payment = state.payment(payment());
         Denomination money = payment.money();
         return new Shown(
                 id,
@@ -122,64 +126,9 @@ public record Dispute(
                 state.books.standing(payment).psp().shown());
     }
 
-    /** Whether a report about a dispute would change anything. */
-    static boolean isNews(Payments state, Payment.Id payment, ProviderReport report) {
-        return state.disputes
-                .find(new Id(payment.tenant(), report.providerId()))
-                .map(known -> known.payment().equals(payment) && known.status.compareTo(report.disputeStatus()) < 0)
-                .orElse(report.amount() > 0);
-    }
-
-    /** Takes a report that {@link #isNews}. Called by events only. */
-    static void take(Payments state, Payment payment, ProviderReport report, Moment moment) {
-        Id id = new Id(payment.id().tenant(), report.providerId());
-        Optional<Dispute> known = state.disputes.find(id);
-        Dispute before = known.orElse(new Dispute(
-                id,
-                payment.id().paymentId(),
-                report.amount(),
-                Status.INQUIRY,
-                report.reason(),
-                0,
-                moment.sequence(),
-                Retry.now(moment.timeNanos())));
-        Status status = report.disputeStatus();
-        long amount = before.status.isChargeback() || report.amount() == 0 ? before.amount : report.amount();
-        Dispute after = new Dispute(
-                id, before.paymentId, amount, status, before.reason, before.fee, before.sequence, before.retry);
-        state.disputes.put(after.polled(state, moment));
-        if (status.isChargeback() && !before.status.isChargeback()) {
-            after.book(state, SettlementItem.Kind.REFUND, WITHDRAWN, moment);
-        }
-        if (status == Status.WON) {
-            after.book(state, SettlementItem.Kind.CHARGE, REINSTATED, moment);
-        }
-        Claiming claiming = new Claiming(state, payment.id(), moment);
-        String step = "dispute " + status.word().toLowerCase(Locale.ROOT);
-        claiming.add(
-                new Claims(
-                        0,
-                        after.in(Status.OPEN) - before.in(Status.OPEN),
-                        after.in(Status.LOST) - before.in(Status.LOST),
-                        0),
-                Purpose.of(step, payment).with("dispute_id", id.disputeId()));
-        claiming.note(step + ": " + id.disputeId());
-        if (known.isEmpty() && !status.event.equals(WebhookEvents.DISPUTE_OPENED)) {
-            state.announce(id.tenant(), id.disputeId(), WebhookEvents.DISPUTE_OPENED, moment);
-        }
-        state.announce(id.tenant(), id.disputeId(), status.event, moment);
-    }
-
-    private long in(Status wanted) {
+    /** The amount if the dispute has this status, else 0. */
+    public long in(Status wanted) {
         return status == wanted ? amount : 0;
-    }
-
-    private void book(Payments state, SettlementItem.Kind kind, String prefix, Moment moment) {
-        Denomination money = state.payments.find(payment()).orElseThrow().money();
-        SettlementItem item =
-                SettlementItem.of(id.tenant(), kind, prefix + paymentId, money, amount, moment.timeNanos());
-        item.addTo(state.ours);
-        new Adjustments(state, moment).release(item);
     }
 
     /**
@@ -193,7 +142,7 @@ public record Dispute(
         return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next);
     }
 
-    Dispute plusFee(long more) {
+    public Dispute plusFee(long more) {
         return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry);
     }
 }

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.kernel.record.BundleKind;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordTable;

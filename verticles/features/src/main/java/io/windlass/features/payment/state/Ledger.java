@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.retry.Backoff;
+import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
@@ -99,7 +100,7 @@ public final class Ledger {
     }
 
     /** Moves each balance of a position to the account of the same name in another set. */
-    void move(Position position, Accounts to, Purpose purpose, Moment moment) {
+    public void move(Position position, Accounts to, Purpose purpose, Moment moment) {
         Accounts from = position.accounts();
         Entry entry = entry(from, position.money(), purpose, moment);
         position.balances().forEach((account, amount) -> entry.post(from.name(account), to.name(account), amount));

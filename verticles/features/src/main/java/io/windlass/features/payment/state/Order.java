@@ -94,7 +94,7 @@ public record Order(
     }
 
     /** The order after a refund, with the fee recomputed on the remainder. */
-    Order refunded(long more) {
+    public Order refunded(long more) {
         long all = refunded + more;
         long newFee = isDelivered ? Seller.fee(amount - all, rate) : 0;
         return new Order(orderId, sellerId, amount, all, isDelivered, newFee, rate);

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
@@ -56,7 +57,7 @@ public record Payment(
      * The page where a payment is made.
      *
      * @param token the secret part of the page's URL
-     * @param secret the key that signs the sandbox's webhooks; see {@link Psp#ofSecret}
+     * @param secret the key that signs the sandbox's webhooks; see {@code Psp.ofSecret}
      * @param isCharged whether the provider has taken the money
      * @param chargedAtNanos the time of the charge
      */

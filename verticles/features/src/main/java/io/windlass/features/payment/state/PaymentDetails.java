@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;

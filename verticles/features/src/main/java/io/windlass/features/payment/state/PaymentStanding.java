@@ -1,5 +1,7 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import java.util.List;
@@ -71,19 +73,19 @@ public record PaymentStanding(
         return order.refunded() - borne.total() + borne.refunded() - owed;
     }
 
-    PaymentStanding in(Accounts other) {
+    public PaymentStanding in(Accounts other) {
         return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure);
     }
 
-    PaymentStanding with(Claims all, List<Share> borne) {
+    public PaymentStanding with(Claims all, List<Share> borne) {
         return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure);
     }
 
-    PaymentStanding plus(long moreUnreturned, long moreFee) {
+    public PaymentStanding plus(long moreUnreturned, long moreFee) {
         return new PaymentStanding(id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure);
     }
 
-    PaymentStanding with(Failure other) {
+    public PaymentStanding with(Failure other) {
         return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other);
     }
 }

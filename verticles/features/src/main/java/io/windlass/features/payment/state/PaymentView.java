@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;

@@ -1,5 +1,10 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.features.wallet.orders.Denomination;
@@ -66,7 +71,7 @@ public final class Payments implements ChannelState, ArchiveState {
                             Seller.Closed.ROWS,
                             Dispute.ROWS,
                             SandboxCharge.ROWS,
-                            Adjustments.Adjustment.ROWS,
+                            Correction.Adjustment.ROWS,
                             FinishedRows.ArchivedBalance.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
@@ -101,6 +106,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final GroupIndex<SettlementItem> sandboxByTime;
     public final Reconciliations reconciliations;
     public final Risks risks;
+    public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
     public final StripeTables stripe;
@@ -172,6 +178,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.refundsByTime = new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
         this.disputesByTime = disputes.sortedBy(one -> one.retry().nextNanos());
         this.sandboxChargesByTime = sandboxCharges.sortedBy(SandboxCharge::dueNanos);
+        this.stuck = new StuckRows(this);
         new FinishedRows(this).declare(kept);
     }
 
@@ -183,6 +190,11 @@ public final class Payments implements ChannelState, ArchiveState {
     @Override
     public Channels channels() {
         return channels;
+    }
+
+    /** A payment that exists. */
+    public Payment payment(Payment.Id id) {
+        return payments.find(id).orElseThrow();
     }
 
     public Seller seller(Payment payment, Order order) {
@@ -252,16 +264,9 @@ public final class Payments implements ChannelState, ArchiveState {
         orderers.find(id).ifPresent(one -> one.tell(channels, moment, news));
     }
 
-    /** Sends it news that came after the charge. Only for a tenant with {@link TenantBooks}. */
-    void tellLater(Payment.Id id, News news, long amount, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount, ""));
-    }
-
-    /** Like the other {@code tellLater}, for news of a refund. */
-    void tellLater(Refund refund, News news, Moment moment) {
-        orderers.find(refund.payment())
-                .ifPresent(one -> one.tellLater(
-                        channels, moment, news, refund.amount(), refund.id().refundId()));
+    /** Sends it news that came after the charge. Only for a tenant with {@code TenantBooks}. */
+    public void tellLater(Payment.Id id, News news, long amount, String refundId, Moment moment) {
+        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount, refundId));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;

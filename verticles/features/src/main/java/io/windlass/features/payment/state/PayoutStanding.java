@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
 import io.windlass.kernel.record.RecordTable;
 
 /**
@@ -29,15 +30,15 @@ public record PayoutStanding(
         return new PayoutStanding(id, accounts, isManual, new Progress(false, false, false), "", 0);
     }
 
-    PayoutStanding in(Accounts other) {
+    public PayoutStanding in(Accounts other) {
         return new PayoutStanding(id, other, isManual, transfer, reason, reversed);
     }
 
-    PayoutStanding with(Progress next, String newReason) {
+    public PayoutStanding with(Progress next, String newReason) {
         return new PayoutStanding(id, accounts, isManual, next, newReason, reversed);
     }
 
-    PayoutStanding plusReversed(long units) {
+    public PayoutStanding plusReversed(long units) {
         return new PayoutStanding(id, accounts, isManual, transfer, reason, reversed + units);
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Accounts;
+import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.wallet.orders.Denomination;
 import java.util.SortedMap;
 import java.util.TreeMap;

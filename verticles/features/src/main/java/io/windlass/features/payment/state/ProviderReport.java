@@ -1,7 +1,6 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.kernel.record.StoredCode;
-import io.windlass.kernel.rule.Moment;
 
 /**
  * A fact about a payment that its provider reports by an answer, a webhook or a balance
@@ -59,69 +58,24 @@ public record ProviderReport(Kind kind, String providerId, String refundId, long
         return new ProviderReport(other, providerId, refundId, amount, reason);
     }
 
-    boolean isRefund() {
+    public boolean isRefund() {
         return kind.compareTo(Kind.REFUND_FAILED) <= 0;
     }
 
-    boolean isDispute() {
+    public boolean isDispute() {
         return !isRefund() && kind.compareTo(Kind.DISPUTE_WON) <= 0;
     }
 
-    RefundStanding.Status refundStatus() {
+    public RefundStanding.Status refundStatus() {
         return RefundStanding.Status.valueOf(kind.name().substring("REFUND_".length()));
     }
 
-    Dispute.Status disputeStatus() {
+    public Dispute.Status disputeStatus() {
         return Dispute.Status.valueOf(kind.name().substring("DISPUTE_".length()));
     }
 
     /** Whether it has to wait until the charge is in our books. */
-    boolean isEarly(Payment payment) {
+    public boolean isEarly(Payment payment) {
         return (isRefund() || isDispute()) && !payment.isBooked();
-    }
-
-    /** Whether it would change anything. */
-    public boolean isNews(Payments state, Payment payment) {
-        if (isEarly(payment)) {
-            return false;
-        }
-        if (isRefund()) {
-            return Refunds.isNews(state, payment.id(), this);
-        }
-        if (isDispute()) {
-            return Dispute.isNews(state, payment.id(), this);
-        }
-        PaymentStanding.Failure failure = state.books.standing(payment).failure();
-        return !failure.isFailed()
-                && switch (kind) {
-                    case CHARGE_DOUBTED ->
-                        payment.isBooked() && !failure.doubtedCharge().equals(providerId);
-                    case DEBIT_SUCCEEDED -> !payment.isBooked();
-                    default -> true;
-                };
-    }
-
-    /** Books the report if it is news. Called by events only. */
-    public void take(Payments state, Payment.Id id, Moment moment) {
-        Payment payment = state.payments.find(id).orElseThrow();
-        if (!isNews(state, payment)) {
-            return;
-        }
-        if (isRefund()) {
-            new Refunds(state, moment).take(payment, this);
-        } else if (isDispute()) {
-            Dispute.take(state, payment, this, moment);
-        } else if (kind == Kind.CHARGE_FAILED) {
-            new Claiming(state, id, moment)
-                    .failCharge(Payment.Attempt.shortened("the charge has failed: " + reason), moment.timeNanos());
-        } else if (kind == Kind.CHARGE_DOUBTED) {
-            new Claiming(state, id, moment).doubt(providerId);
-            state.askStripe(id, StripeSession.Step.WATCH, moment);
-        } else {
-            long now = moment.timeNanos();
-            state.sandbox.put(SettlementItem.of(
-                    id.tenant(), SettlementItem.Kind.CHARGE, id.paymentId(), payment.money(), payment.amount(), now));
-            new Income(state, payment.with(payment.checkout().charged(now)), moment).take("paid by debit");
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -12,7 +15,7 @@ public final class Reconciliations {
     public final Records<Reconciliation.Id, Kept> kept;
     public final Records<Mismatch.Id, Mismatch> mismatches;
     final Records<Correction.Id, Correction> corrections;
-    final Records<Correction.Id, Adjustments.Adjustment> adjustments;
+    public final Records<Correction.Id, Correction.Adjustment> adjustments;
     public final Records<Integer, LastNight> nights;
     public final GroupIndex<Reconciliation> byTenant;
     public final GroupIndex<Reconciliation> byStage;
@@ -34,7 +37,7 @@ public final class Reconciliations {
         this.kept = Kept.ROWS.in(source);
         this.mismatches = Mismatch.ROWS.in(source);
         this.corrections = Correction.ROWS.in(source);
-        this.adjustments = Adjustments.Adjustment.ROWS.in(source);
+        this.adjustments = Correction.Adjustment.ROWS.in(source);
         this.nights = LastNight.ROWS.in(source);
         this.byTenant = new GroupIndex<>(all, one -> one.id().tenant(), Reconciliation::sequence);
         this.byStage = new GroupIndex<>(

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
@@ -17,7 +20,7 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
             @Property(value = "The refund.", example = "r-1", code = "invalid-id")
             String refundId) {
         /** The id to try if this one is taken. */
-        Id next() {
+        public Id next() {
             return new Id(tenant, refundId + "+");
         }
     }
@@ -65,7 +68,7 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
     }
 
     public Shown shown(Payments state) {
-        Payment payment = state.payments.find(payment()).orElseThrow();
+        Payment payment = state.payment(payment());
         Optional<StripeSession.Refunding> open = state.refunding.find(id);
         RefundStanding standing = state.books.standing(this);
         SettlementItem.Id entry = SettlementItem.Id.of(id.tenant(), SettlementItem.Kind.REFUND, id.refundId());
@@ -84,7 +87,7 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
                 state.books.standing(payment).psp().shown());
     }
 
-    Purpose purpose(String step) {
+    public Purpose purpose(String step) {
         return Purpose.of(step, "payment_id", paymentId, "refund_id", id.refundId());
     }
 }

@@ -46,7 +46,7 @@ public record RefundStanding(
         PROVIDER
     }
 
-    static RefundStanding of(Refund.Id id, Origin origin, Status status) {
+    public static RefundStanding of(Refund.Id id, Origin origin, Status status) {
         return new RefundStanding(id, origin, status, "", "", 0);
     }
 
@@ -54,11 +54,11 @@ public record RefundStanding(
         return origin == Origin.LATE_CHARGE && status == Status.FAILED;
     }
 
-    RefundStanding with(Status next) {
+    public RefundStanding with(Status next) {
         return new RefundStanding(id, origin, next, providerId, reason, failedAtNanos);
     }
 
-    RefundStanding knownAs(String other) {
+    public RefundStanding knownAs(String other) {
         return new RefundStanding(id, origin, status, other, reason, failedAtNanos);
     }
 }

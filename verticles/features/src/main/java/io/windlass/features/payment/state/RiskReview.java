@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.retry.Backoff;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;

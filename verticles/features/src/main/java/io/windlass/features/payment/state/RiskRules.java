@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.wire.Urls;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.field.Read;

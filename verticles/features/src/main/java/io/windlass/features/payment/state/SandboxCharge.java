@@ -45,11 +45,11 @@ public record SandboxCharge(
 
         private static final long DAY_NANOS = 86_400_000_000_000L;
 
-        long waitNanos() {
+        public long waitNanos() {
             return this == WAITS ? DAY_NANOS : LOOK_UP_NANOS;
         }
 
-        String result() {
+        public String result() {
             return this == WAITS ? "pending at the sandbox" : "status 500";
         }
     }

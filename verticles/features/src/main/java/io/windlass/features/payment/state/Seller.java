@@ -1,11 +1,15 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +28,10 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
     /** Half of the 64-bit range; the other half is headroom for open payments. */
     private static final long MONEY_MAX = Long.MAX_VALUE / 2;
 
+    /** The highest amount, so that fees and sums are exact. */
+    public static final long AMOUNT_MAX = 100_000_000_000_000L;
+
     private static final int WHOLE = 10_000;
-    private static final int PERCENT = 100;
 
     /** Names a seller. */
     public record Id(
@@ -110,15 +116,12 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
     }
 
     public Shown shown(String stripeAccount, boolean isClosed) {
-        String percent = Integer.toString(fee / PERCENT);
-        String rest = fee % PERCENT == 0
-                ? ""
-                : "." + Integer.toString(PERCENT + fee % PERCENT).substring(1);
+
         return new Shown(
                 id,
                 name,
                 money.code(),
-                percent + rest.replaceFirst("0$", ""),
+                BigDecimal.valueOf(fee, 2).stripTrailingZeros().toPlainString(),
                 stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount),
                 isClosed);
     }
@@ -162,5 +165,17 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
 
     public Seller plus(long morePending, long morePayable, long morePaidOut) {
         return new Seller(id, name, money, fee, pending + morePending, payable + morePayable, paidOut + morePaidOut);
+    }
+
+    /** Reads a positive amount in the seller's currency. */
+    public Read<Long> amount(String field, String text) {
+        Read<Long> read = money.units(field, text);
+        if (read instanceof Read.Good<Long> units && (units.value() == 0 || units.value() > AMOUNT_MAX)) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    field,
+                    field + " must be more than 0 and at most " + money.format(AMOUNT_MAX));
+        }
+        return read;
     }
 }

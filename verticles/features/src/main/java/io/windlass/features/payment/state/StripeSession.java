@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.base.retry.Backoff;
+import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -30,8 +31,6 @@ public record StripeSession(
     /** A session is polled for 36 hours. */
     static final Retry.Plan PLAN = new Retry.Plan(new Backoff(2_000, 600_000), 1_000, 129_600_000_000_000L);
 
-    private static final long OVERDUE_PAUSE_NANOS = 3_600_000_000_000L;
-
     /** The requests about a session. */
     public enum Step implements StoredCode {
         /** Creates the session. */
@@ -56,7 +55,7 @@ public record StripeSession(
     public Retry again(Payment payment, long nowNanos) {
         Retry next = retry.again(nowNanos, PLAN);
         return next.isOver() && payment.status() == Payment.Status.CANCELLED && !sessionId.isEmpty()
-                ? new Retry(next.attempts(), next.firstNanos(), nowNanos + OVERDUE_PAUSE_NANOS)
+                ? new Retry(next.attempts(), next.firstNanos(), nowNanos + StripeRequest.LATE_PAUSE_NANOS)
                 : next;
     }
 

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeAccount;
+import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -23,7 +26,7 @@ public final class StripeTables {
     public final Records<Integer, StripeAccount> accounts;
     public final Records<StripeFeed.Id, StripeFeed> feeds;
     public final SortedRecords<StripeFeed> feedsByTime;
-    final Records<BalanceEntry.Id, BalanceEntry.Booked> entries;
+    public final Records<BalanceEntry.Id, BalanceEntry.Booked> entries;
     final Records<BalanceEntry.Id, Intent> intents;
     private final Set<Integer> tenantsWithSessions = new HashSet<>();
     private final Payments state;
@@ -80,7 +83,7 @@ public final class StripeTables {
                 .isPresent();
     }
 
-    boolean lacksIntent(StripeSession session) {
+    public boolean lacksIntent(StripeSession session) {
         return !session.intent().isEmpty()
                 && !intents.contains(new BalanceEntry.Id(feed(session.id()), session.intent()));
     }
@@ -91,12 +94,12 @@ public final class StripeTables {
             intents.put(new Intent(
                     new BalanceEntry.Id(feed(session.id()), session.intent()),
                     session.id().paymentId()));
-            charged(state.payments.find(session.id()).orElseThrow(), moment);
+            charged(state.payment(session.id()), moment);
         }
     }
 
     /** Records the payment intent of a payment from format 2, and has its entries read. */
-    void adopt(Payment payment, Psp psp, Moment moment) {
+    public void adopt(Payment payment, Psp psp, Moment moment) {
         StripeFeed.Id id = new StripeFeed.Id(payment.id().tenant(), psp);
         index(state.sessions.find(payment.id()).orElseThrow(), moment);
         begin(id, payment.createdAtNanos());
@@ -110,7 +113,7 @@ public final class StripeTables {
     }
 
     /** Has the entries of a new charge read, again if they came before it was known or booked. */
-    void charged(Payment payment, Moment moment) {
+    public void charged(Payment payment, Moment moment) {
         if (state.sessions.contains(payment.id())) {
             feeds.find(feed(payment.id()))
                     .map(feed -> feed.wishes().strayNanos() >= payment.createdAtNanos()
@@ -128,7 +131,6 @@ public final class StripeTables {
     /** The account that a payment was made at. */
     public StripeFeed.Id feed(Payment.Id id) {
         return new StripeFeed.Id(
-                id.tenant(),
-                state.books.standing(state.payments.find(id).orElseThrow()).psp());
+                id.tenant(), state.books.standing(state.payment(id)).psp());
     }
 }

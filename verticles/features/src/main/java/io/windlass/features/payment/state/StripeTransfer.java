@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
 

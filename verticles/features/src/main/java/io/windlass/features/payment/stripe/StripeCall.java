@@ -1,7 +1,7 @@
 package io.windlass.features.payment.stripe;
 
+import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.rule.Command;

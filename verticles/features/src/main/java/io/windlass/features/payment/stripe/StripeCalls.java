@@ -1,8 +1,8 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;

@@ -1,14 +1,15 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.payment.rules.ReportCommand;
-import io.windlass.features.payment.rules.StripeAnswer;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.payouts.PayoutCommand;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.refunds.RefundCommand;
+import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Refund;
-import io.windlass.features.payment.state.StripeFeed;
+import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
@@ -65,8 +66,7 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                     api -> api.get(REFUNDS + "?limit=100&payment_intent=" + StripeApi.encoded(intent)),
                     answers::ofList);
         }
-        Denomination money =
-                committed.payments.find(refund.payment()).orElseThrow().money();
+        Denomination money = committed.payment(refund.payment()).money();
         Map<String, String> form = new LinkedHashMap<>();
         form.put("payment_intent", intent);
         form.put("amount", StripeMoney.text(money, refund.amount()));
@@ -129,7 +129,7 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                         new ProviderReport(
                                 one.kind(), one.providerId(), open.id().refundId(), one.amount(), one.reason()));
             }
-            return new StripeCommand.NoteRefund(
+            return new RefundCommand.NoteRefund(
                     open.id(), open.retry().attempts(), answer.isDone(), answer.result(), answer.isAbsent() && isOld);
         }
     }
@@ -163,7 +163,7 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                 result -> note(open, StripeAnswer.ofCreation(result)));
     }
 
-    private static StripeCommand note(StripeTransfer open, StripeAnswer answer) {
-        return new StripeCommand.NotePayout(open.id(), open.retry().attempts(), answer);
+    private static PayoutCommand note(StripeTransfer open, StripeAnswer answer) {
+        return new PayoutCommand.NotePayout(open.id(), open.retry().attempts(), answer);
     }
 }

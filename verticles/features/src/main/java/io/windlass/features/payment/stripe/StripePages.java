@@ -1,15 +1,15 @@
 package io.windlass.features.payment.stripe;
 
 import io.windlass.base.wire.Hmac;
-import io.windlass.features.payment.rules.Home;
-import io.windlass.features.payment.rules.ProviderView;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.queries.ProviderView;
 import io.windlass.features.payment.sandbox.CheckoutPage;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.state.CheckoutView;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Method;

@@ -1,12 +1,12 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.payment.rules.ReportCommand;
-import io.windlass.features.payment.rules.StripeAnswer;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Dispute;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.StripeFeed;
+import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.rule.Deadlines;

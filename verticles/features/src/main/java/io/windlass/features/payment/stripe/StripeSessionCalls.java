@@ -1,14 +1,14 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.payment.rules.ReportCommand;
-import io.windlass.features.payment.rules.StripeAnswer;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.reports.ReportCommand;
+import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
-import io.windlass.features.payment.state.StripeFeed;
+import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeSession.Step;
@@ -41,7 +41,7 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
 
     private StripeCall session(StripeSession session) {
         String name = "session " + session.id() + "/" + session.retry().attempts();
-        Payment payment = committed.payments.find(session.id()).orElseThrow();
+        Payment payment = committed.payment(session.id());
         PaymentStanding standing = committed.books.standing(payment);
         StripeFeed.Id account = new StripeFeed.Id(session.id().tenant(), standing.psp());
         if (payment.isBooked() && committed.books.isOpen(account.tenant())) {

@@ -1,16 +1,16 @@
 package io.windlass.features.payment.stripe;
 
-import io.windlass.features.payment.rules.Home;
-import io.windlass.features.payment.rules.ReportCommand;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeAccount;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.reports.ReportCommand;
+import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.ProviderReport;
-import io.windlass.features.payment.state.Psp;
-import io.windlass.features.payment.state.StripeAccount;
-import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;

@@ -2,7 +2,7 @@ package io.windlass.features.payment.reconciliation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.features.payment.state.SettlementItem;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.field.Read;
 import java.nio.charset.Charset;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.Shop;
 import io.windlass.features.payment.StripeModel;
-import io.windlass.features.payment.state.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.field.FieldType;
 import java.time.Duration;

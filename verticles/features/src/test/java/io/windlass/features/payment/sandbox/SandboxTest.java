@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.payment.Shop;
-import io.windlass.features.payment.state.PaymentSettings;
-import io.windlass.features.payment.state.PaymentSettings.Fault;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.provider.PaymentSettings.Fault;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Deadlines;

@@ -8,10 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.Shop;
 import io.windlass.features.payment.StripeModel;
-import io.windlass.features.payment.rules.StripeAnswer;
-import io.windlass.features.payment.rules.StripeCommand;
+import io.windlass.features.payment.refunds.RefundCommand;
+import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeSession.Step;
@@ -145,7 +146,7 @@ class StripePaymentsTest {
         news("p-1", PAID);
         shop.refund("p-1", "o-1", "r-1", "10.00");
         while (!refunding().retry().isOver()) {
-            shop.submit(new StripeCommand.NoteRefund(
+            shop.submit(new RefundCommand.NoteRefund(
                     new Refund.Id(0, "r-1"), refunding().retry().attempts(), false, "status 400", false));
         }
         String stuck = shop.call("GET /v1/payments/stuck");

@@ -1,0 +1,2 @@
+/** Opening, charging, cancelling and delivering. */
+package io.windlass.features.payment.charges;

@@ -1,0 +1,2 @@
+/** Disputes and chargebacks. */
+package io.windlass.features.payment.disputes;

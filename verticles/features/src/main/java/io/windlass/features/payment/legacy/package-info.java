@@ -1,0 +1,2 @@
+/** Rules that only replay old events. */
+package io.windlass.features.payment.legacy;

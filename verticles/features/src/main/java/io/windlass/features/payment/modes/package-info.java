@@ -1,0 +1,2 @@
+/** A tenant's change of provider or mode. */
+package io.windlass.features.payment.modes;

@@ -1,0 +1,109 @@
+package io.windlass.features.payment.orders;
+
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/**
+ * A request of another feature to open a payment. Its {@code PaymentOutcome}s arrive as messages:
+ * OPENED or REFUSED, then PAID or ENDED.
+ *
+ * @param back the receiver of the outcomes
+ * @param id the id of the payment and of its only order
+ * @param payer the person who pays
+ * @param payee the seller, created if missing
+ * @param amount minor units
+ * @param ticket of the buyer's page, see {@link PaymentSettings#ticket}
+ */
+public record PaymentOrder(
+        Back back, Id id, Payer payer, Payee payee, long amount, Denomination money, PaymentSettings.Ticket ticket) {
+
+    /** An id in the partition where the payments of its tenant live. */
+    public static final String HOME = Ledger.PREFIX;
+
+    /**
+     * The reply address of the ordering feature.
+     *
+     * @param answer the number of its command that brings the {@code PaymentOutcome}
+     * @param subject its own key, returned with each outcome
+     */
+    public record Back(int answer, String subject) {}
+
+    /** Names a payment. */
+    public record Id(int tenant, String paymentId) {
+        Payment.Id payment() {
+            return new Payment.Id(tenant, paymentId);
+        }
+
+        /** The payment, if the sender of a message has ordered it. */
+        Optional<Payment> orderedBy(Arrival arrival, Payments state) {
+            return state.orderers
+                    .find(payment())
+                    .filter(one -> one.from() == arrival.from())
+                    .flatMap(one -> state.payments.find(one.id()));
+        }
+    }
+
+    /** The buyer and the return URL. */
+    public record Payer(String buyer, String returnUrl) {}
+
+    /** The seller who gets the money. */
+    public record Payee(String sellerId, String name) {}
+
+    /**
+     * Returns an overload answer if the channel to payments is full.
+     *
+     * @param partition the partition of {@link #HOME}
+     */
+    public static Optional<Unavailable> refusal(Channels channels, int partition) {
+        return channels.isFull(address(partition))
+                ? Optional.of(new Unavailable(
+                        Unavailable.Reason.OVERLOADED, "payments are behind: send the same request again later"))
+                : Optional.empty();
+    }
+
+    /** Sends the order. Called by events only. */
+    public void send(Channels channels, Moment moment, int partition) {
+        channels.send(moment, address(partition), arrival -> new OrderCommand.OrderPayment(arrival, this));
+    }
+
+    /**
+     * Cancels or refunds an ordered payment; GIVEN_BACK reports the refunded amount. A later charge
+     * is refunded too. Called by events only.
+     *
+     * @param refundId the id of the refund; it gets a suffix if a client has used it
+     * @param amount the minor units to refund if the payment is paid
+     */
+    public static void end(
+            Channels channels, Moment moment, int partition, Back back, Id id, String refundId, long amount) {
+        channels.send(
+                moment,
+                address(partition),
+                arrival -> new OrderCommand.EndPayment(arrival, back, id, refundId, amount));
+    }
+
+    /**
+     * Cancels an ordered payment that is still open. Either ENDED or PAID is its last outcome, and
+     * a charge after ENDED is refunded. Called by events of format 3 only.
+     */
+    public static void withdraw(Channels channels, Moment moment, int partition, Id id) {
+        channels.send(moment, address(partition), arrival -> new OrderCommand.WithdrawPayment(arrival, id));
+    }
+
+    /** Delivers the order of a payment if it is paid. Called by events of format 3 only. */
+    public static void release(Channels channels, Moment moment, int partition, Id id) {
+        channels.send(moment, address(partition), arrival -> new OrderCommand.ReleasePayment(arrival, id));
+    }
+
+    private static int address(int partition) {
+        return ChannelAddress.of(partition, Payments.SYSTEM);
+    }
+}

@@ -1,0 +1,2 @@
+/** The payments that other systems order. */
+package io.windlass.features.payment.orders;

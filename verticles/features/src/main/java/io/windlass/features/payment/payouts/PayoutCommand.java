@@ -1,0 +1,158 @@
+package io.windlass.features.payment.payouts;
+
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeAnswer;
+import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/** Commands of payouts. */
+public sealed interface PayoutCommand extends PaymentCommand {
+
+    /**
+     * Pays out a seller's money at the tenant's provider.
+     *
+     * @param ofNode the provider of tenants without an account of their own
+     * @param isManual whether somebody has paid the seller outside the provider
+     */
+    @Message(value = 0x0724, format = 3)
+    record RequestPayout(Payout.Id id, String sellerId, String amount, Psp ofNode, boolean isManual)
+            implements PayoutCommand, AddsRows {
+        private static final Unavailable SORTING = new Unavailable(
+                Unavailable.Reason.STARTING,
+                "the money of another provider or mode is being set apart:" + " send the same request again");
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Psp psp = psp(state);
+            Optional<Seller> seller = state.sellers.find(new Seller.Id(id.tenant(), sellerId));
+            if (state.payouts.contains(id) && state.books.standing(id).isManual() != isManual) {
+                return Outcome.refused(PaymentRejection.PAYOUT_EXISTS_DIFFERENT);
+            }
+            boolean isTransfer = psp.isStripe() && !isManual;
+            PayOut payOut = new PayOut(id, sellerId, amount, isTransfer);
+            if (seller.isEmpty() || state.payouts.contains(id)) {
+                return payOut.decide(state, seller);
+            }
+            if (psp == Psp.NONE) {
+                return Outcome.refused(PaymentRejection.NO_PROVIDER);
+            }
+            if ((psp.isStripe() && state.books.lacks(id.tenant(), psp)) || !state.books.isSorted(id.tenant())) {
+                return Outcome.answered(SORTING);
+            }
+            Outcome<Payments> outcome = payOut.decide(state, Optional.of(state.books.at(seller.get(), psp)));
+            if (!(outcome instanceof Outcome.Logged<Payments> begun)) {
+                return outcome;
+            }
+            return isTransfer
+                            && StripeTransfer.destination(state, seller.get().id())
+                                    .isEmpty()
+                    ? Outcome.refused(PaymentRejection.SELLER_HAS_NO_ACCOUNT)
+                    : new Outcome.Logged<>(List.of(
+                            new PayoutEvent.PayoutRequested(this),
+                            begun.events().get(0)));
+        }
+
+        Psp psp(Payments state) {
+            return state.stripe.psp(id.tenant(), ofNode);
+        }
+    }
+
+    /** Pays money out to a seller: the last step of {@link RequestPayout}, and all that format 2 logged. */
+    @Message(value = 0x0709, version = 2, format = 2)
+    record PayOut(
+            Payout.Id id,
+            String sellerId,
+            String amount,
+            @Since(2) boolean isStripe) implements PayoutCommand, AddsRows {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (state.books.isOpen(id.tenant())) {
+                Psp psp = isStripe ? state.books.oldStripe(id.tenant()) : Psp.SANDBOX;
+                return new RequestPayout(id, sellerId, amount, psp, false).decide(state, moment);
+            }
+            return decide(state, state.sellers.find(new Seller.Id(id.tenant(), sellerId)));
+        }
+
+        /** Decides with the seller's money at the payout's provider. */
+        private Outcome<Payments> decide(Payments state, Optional<Seller> seller) {
+            if (seller.isEmpty()) {
+                return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND);
+            }
+            Read<Long> units = seller.get().amount("amount", amount);
+            if (units instanceof Read.Bad<Long> bad) {
+                return Outcome.answered(bad.why());
+            }
+            long wanted = ((Read.Good<Long>) units).value();
+            Optional<Payout> before = state.payouts.find(id);
+            if (before.isPresent()) {
+                return before.get().sellerId().equals(sellerId) && before.get().amount() == wanted
+                        ? new ResumeTransfer(id).decide(state)
+                        : Outcome.refused(PaymentRejection.PAYOUT_EXISTS_DIFFERENT);
+            }
+            return wanted > seller.get().payable()
+                    ? Outcome.refused(PaymentRejection.INSUFFICIENT_BALANCE)
+                    : Outcome.logged(new PayoutEvent.PayoutBegun(this, wanted));
+        }
+    }
+
+    /** Completes a payout that the wallet has booked, or hands it to Stripe. Sent by the node. */
+    @Message(value = 0x070B, format = 2)
+    record EndPayout(Payout.Id id) implements PayoutCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Payout> payout = state.payouts.find(id).filter(one -> one.isReady(state));
+            if (payout.isEmpty()) {
+                return PaymentCommand.nothing();
+            }
+            if (payout.get().isUncovered(state)) {
+                return Outcome.logged(new PayoutEvent.PayoutStopped(this));
+            }
+            return Outcome.logged(
+                    state.transfers.contains(id)
+                            ? new PayoutEvent.TransferRequested(this)
+                            : new PayoutEvent.PayoutEnded(this));
+        }
+    }
+
+    /** Records Stripe's answer about the transfer of a payout. */
+    @Message(value = 0x0718, format = 2)
+    record NotePayout(Payout.Id id, int attempt, StripeAnswer answer) implements PayoutCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            boolean isAwaited = state.transfers
+                    .find(id)
+                    .filter(transfer -> transfer.retry().attempts() == attempt)
+                    .isPresent();
+            return isAwaited ? Outcome.logged(new PayoutEvent.PayoutNoted(this)) : PaymentCommand.nothing();
+        }
+    }
+
+    /** Answers a repeated payout, and asks Stripe again if its transfer was given up. */
+    @Message(value = 0x071D, format = 2)
+    record ResumeTransfer(Payout.Id id) implements PayoutCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return decide(state);
+        }
+
+        Outcome<Payments> decide(Payments state) {
+            Payout payout = state.payouts.find(id).orElseThrow();
+            return payout.isStuck(state)
+                    ? Outcome.logged(new PayoutEvent.TransferResumed(this))
+                    : PaymentCommand.done(payout.shown(state));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Payouts to sellers. */
+package io.windlass.features.payment.payouts;

@@ -1,0 +1,24 @@
+package io.windlass.features.payment.postings;
+
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.PendingTransfer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/** Events of the transfers that payments order from the wallet. */
+public sealed interface PostingEvent extends PaymentEvent {
+
+    /** A transfer that the wallet has refused is ordered again. */
+    @Message(value = 0x078D, format = 2)
+    record PostedAgain(PostingCommand.PostAgain cause) implements PostingEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            PendingTransfer posting = state.postings.find(cause.id()).orElseThrow();
+            Retry waiting =
+                    new Retry(posting.retry().attempts(), posting.retry().firstNanos(), Retry.NEVER);
+            state.ledger.send(posting.with(waiting), moment);
+        }
+    }
+}

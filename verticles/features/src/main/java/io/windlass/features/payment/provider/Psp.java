@@ -1,0 +1,91 @@
+package io.windlass.features.payment.provider;
+
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.StoredCode;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A payment provider in one mode, with the account there. The money of two of them never meets.
+ * They are listed from play money to real money.
+ */
+public enum Psp implements StoredCode {
+    /** No provider: nobody can pay. */
+    NONE(0),
+    /** The sandbox in the node. */
+    SANDBOX(1),
+    /** The node's account at Stripe, with a test key. */
+    STRIPE_TEST(2),
+    /** The tenant's own account at Stripe, with a test key. */
+    OWN_TEST(3),
+    /** The node's account at Stripe. */
+    STRIPE_LIVE(4),
+    /** The tenant's own account at Stripe. */
+    OWN_LIVE(5);
+
+    private final int code;
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    Psp(int code) {
+        this.code = code;
+    }
+
+    /** The provider and the mode as clients see them. */
+    public record Shown(
+            @Property(value = "sandbox, stripe or none.", example = "sandbox")
+            String provider,
+
+            @Property(value = "test or live.", example = "test")
+            String mode) {}
+
+    /** The account that a secret key of Stripe opens. A key of unknown form counts as live. */
+    static Psp ofKey(String key, boolean isOwn) {
+        if (key.contains("_test_")) {
+            return isOwn ? OWN_TEST : STRIPE_TEST;
+        }
+        return isOwn ? OWN_LIVE : STRIPE_LIVE;
+    }
+
+    /** The provider that the secret of a checkout names; empty for a secret of format 2. */
+    public static Optional<Psp> ofSecret(String secret) {
+        int end = secret.indexOf('_');
+        for (Psp psp : values()) {
+            if (end == psp.word.length() && secret.startsWith(psp.word)) {
+                return Optional.of(psp);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The secret of a checkout with this provider as its prefix, in place of another one. */
+    public String marked(String secret) {
+        return word + "_" + secret.substring(secret.indexOf('_') + 1);
+    }
+
+    public boolean isStripe() {
+        return code > SANDBOX.code;
+    }
+
+    /** Whether the account belongs to the tenant. */
+    public boolean isOwn() {
+        return this == OWN_TEST || this == OWN_LIVE;
+    }
+
+    public boolean isLive() {
+        return this == STRIPE_LIVE || this == OWN_LIVE;
+    }
+
+    public Shown shown() {
+        return new Shown(isStripe() ? "stripe" : word, isLive() ? "live" : "test");
+    }
+
+    @Override
+    public int code() {
+        return code;
+    }
+
+    @Override
+    public String word() {
+        return word;
+    }
+}

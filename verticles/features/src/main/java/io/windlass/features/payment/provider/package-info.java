@@ -1,0 +1,2 @@
+/** Providers, their settings and their accounts. */
+package io.windlass.features.payment.provider;

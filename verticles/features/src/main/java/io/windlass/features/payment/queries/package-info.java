@@ -1,0 +1,2 @@
+/** Reads by id, and the paging of lists. */
+package io.windlass.features.payment.queries;

@@ -1,0 +1,70 @@
+package io.windlass.features.payment.reconciliation;
+
+import io.windlass.features.payment.claims.Adjustments;
+import io.windlass.features.payment.claims.Claiming;
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.refunds.Refunds;
+import io.windlass.features.payment.settlement.Mismatch;
+import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.state.Correction;
+import io.windlass.features.payment.state.Correction.Adjustment;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Purpose;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/** Resolves mismatches in the provider's favour. Used by events only. */
+record Corrections(Payments state, Moment moment) {
+
+    /** Makes our book agree with the provider's side of a mismatch. */
+    void correct(Mismatch mismatch) {
+        Adjustments adjustments = new Adjustments(state, moment);
+        int tenant = mismatch.id().tenant();
+        boolean isStripe = mismatch.id().reconciliationId().startsWith("stripe-");
+        Psp main = state.books.main(tenant);
+        Psp psp = !isStripe ? Psp.SANDBOX : main.isStripe() ? main : Psp.STRIPE_TEST;
+        Correction.Id id = Correction.Id.of(mismatch);
+        Purpose purpose = Purpose.of(
+                "correction", "reconciliation_id", mismatch.id().reconciliationId(), "reference", mismatch.reference());
+        if (mismatch.kind() == Mismatch.Kind.DUPLICATE) {
+            adjustments.set(new Adjustment(id, mismatch.difference(), "", psp), mismatch.money(), purpose);
+            return;
+        }
+        BookEntry ours = BookEntry.of(state, tenant, mismatch.entryKind(), mismatch.reference(), isStripe);
+        if (mismatch.theirUnits() == 0
+                && ours.signed() != 0
+                && fail(mismatch, ours.payment().orElseThrow())) {
+            adjustments.set(new Adjustment(id, 0, "", psp), mismatch.money(), purpose);
+            return;
+        }
+        Optional<Payment> payment =
+                ours.payment().filter(one -> one.isBooked() && one.money().equals(mismatch.money()));
+        if (ours.payment().isPresent()
+                || !state.stripe.isBooked(new StripeFeed.Id(tenant, psp), mismatch.reference())) {
+            String bearer = payment.map(one -> one.id().paymentId()).orElse("");
+            adjustments.set(
+                    new Adjustment(id, mismatch.theirUnits() - ours.signed(), bearer, psp), mismatch.money(), purpose);
+        }
+    }
+
+    /** Fails the charge or the refund that the provider does not have; false for other entries. */
+    private boolean fail(Mismatch mismatch, Payment payment) {
+        String why = "not made, as the settlement file says";
+        if (mismatch.entryKind() == SettlementItem.Kind.REFUND) {
+            Optional<Refund> refund =
+                    state.refunds.find(new Refund.Id(payment.id().tenant(), mismatch.reference()));
+            refund.ifPresent(one -> new Refunds(state, moment).fail(one, why, 0));
+            return refund.isPresent();
+        }
+        boolean isCharge = payment.id().paymentId().equals(mismatch.reference());
+        if (isCharge) {
+            new Adjustments(state, moment)
+                    .release(state.ours.find(mismatch.entry()).orElseThrow());
+            new Claiming(state, payment.id(), moment).failCharge(why, 0);
+        }
+        return isCharge;
+    }
+}

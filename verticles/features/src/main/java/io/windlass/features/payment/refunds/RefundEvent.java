@@ -1,0 +1,74 @@
+package io.windlass.features.payment.refunds;
+
+import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeSession.Refunding;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/** Events of refunds. */
+public sealed interface RefundEvent extends PaymentEvent {
+
+    /**
+     * A refund was booked and requested from the provider.
+     *
+     * @param amount minor units
+     */
+    @Message(value = 0x0787, format = 2)
+    record OrderRefunded(RefundOrder cause, long amount) implements RefundEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new Refunds(state, moment).begin(refund());
+        }
+
+        private Refund refund() {
+            return new Refund(cause.id(), cause.paymentId(), cause.orderId(), amount);
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(refund().shown(state));
+        }
+    }
+
+    /** Stripe made a refund, or is asked again. */
+    @Message(value = 0x0793, version = 2, format = 2)
+    record RefundNoted(RefundCommand.NoteRefund cause) implements RefundEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Refund refund = state.refunds.find(cause.id()).orElseThrow();
+            if (cause.isDone()) {
+                new Refunds(state, moment).succeed(refund);
+                return;
+            }
+            Refunding open = state.refunding.find(cause.id()).orElseThrow();
+            Retry next = state.books.standing(refund).providerId().isEmpty()
+                    ? open.after(cause.isAbsent(), moment.timeNanos())
+                    : StripeRequest.patiently(open.retry(), moment.timeNanos());
+            state.refunding.put(new Refunding(cause.id(), next, cause.result()));
+        }
+    }
+
+    /**
+     * Stripe is asked again for a refund that was given up.
+     *
+     * @param amount minor units
+     */
+    @Message(value = 0x0794, format = 2)
+    record RefundAskedAgain(RefundOrder cause, long amount) implements RefundEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Refunding refunding = state.refunding.find(cause.id()).orElseThrow();
+            state.refunding.put(new Refunding(cause.id(), refunding.resumed(moment.timeNanos()), refunding.result()));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(state.refunds.find(cause.id()).orElseThrow().shown(state));
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.windlass.features.payment.refunds;
+
+import io.windlass.features.payment.claims.Adjustments;
+import io.windlass.features.payment.claims.Claiming;
+import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.state.Claims;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderReport;
+import io.windlass.features.payment.state.Purpose;
+import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RefundStanding;
+import io.windlass.features.payment.state.SandboxCharge;
+import io.windlass.features.payment.state.StripeAnswer;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.features.payment.state.WebhookEvents;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
+
+/** Follows refunds from their request to the provider's last word. Used by events only. */
+public record Refunds(Payments state, Moment moment) {
+
+    /** Records a refund that is booked, and requests it from the provider. */
+    public void request(Refund refund, RefundStanding.Origin origin) {
+        SettlementItem settled = record(refund);
+        boolean isStripe = state.sessions.contains(refund.payment());
+        int tenant = refund.id().tenant();
+        if (isStripe) {
+            state.refunding.put(new StripeSession.Refunding(refund.id(), Retry.now(moment.timeNanos()), ""));
+        }
+        if (!state.books.isOpen(tenant)) {
+            if (!isStripe) {
+                state.sandbox.put(settled);
+            }
+            state.announce(tenant, refund.paymentId(), WebhookEvents.PAYMENT_REFUNDED, moment);
+            return;
+        }
+        state.books.refunds.put(RefundStanding.of(refund.id(), origin, RefundStanding.Status.PENDING));
+        if (!isStripe) {
+            requestAtSandbox(refund, settled);
+        }
+        if (state.refunding.contains(refund.id())) {
+            tell(refund, PaymentOutcome.News.REFUND_PENDING);
+        }
+    }
+
+    private void requestAtSandbox(Refund refund, SettlementItem settled) {
+        SandboxCharge.Refunding way = state.sandboxCharge(refund.payment()).refunding();
+        if (way == SandboxCharge.Refunding.FAILS) {
+            fail(refund, "refused by the sandbox", 0);
+            return;
+        }
+        state.sandbox.put(settled);
+        if (way == SandboxCharge.Refunding.SUCCEEDS) {
+            succeed(refund);
+        } else {
+            long now = moment.timeNanos();
+            state.refunding.put(
+                    new StripeSession.Refunding(refund.id(), new Retry(1, now, now + way.waitNanos()), way.result()));
+        }
+    }
+
+    private SettlementItem record(Refund refund) {
+        state.refunds.put(refund);
+        SettlementItem settled = SettlementItem.of(
+                refund.id().tenant(),
+                SettlementItem.Kind.REFUND,
+                refund.id().refundId(),
+                state.payment(refund.payment()).money(),
+                refund.amount(),
+                moment.timeNanos());
+        state.ours.put(settled);
+        return settled;
+    }
+
+    /**
+     * The refund that a report is about. A second refund at the provider under one of our ids is
+     * not ours, and neither is one that the provider had refused.
+     */
+    private static Optional<Refund> find(Payments state, Payment.Id payment, ProviderReport report) {
+        Optional<Refund> ours = state.refunds
+                .find(new Refund.Id(payment.tenant(), report.refundId()))
+                .filter(refund -> refund.payment().equals(payment))
+                .filter(refund -> isAbout(state.books.standing(refund), report.providerId()));
+        Refund.Id id = new Refund.Id(payment.tenant(), report.providerId());
+        while (ours.isEmpty() && state.refunds.contains(id)) {
+            ours = state.refunds
+                    .find(id)
+                    .filter(refund -> refund.payment().equals(payment))
+                    .filter(refund -> state.books.standing(refund).providerId().equals(report.providerId()));
+            id = id.next();
+        }
+        return ours;
+    }
+
+    private static boolean isAbout(RefundStanding standing, String providerId) {
+        return standing.providerId().isEmpty()
+                ? standing.status() != RefundStanding.Status.FAILED
+                : standing.providerId().equals(providerId);
+    }
+
+    /** Whether a report about a refund would change anything. */
+    public static boolean isNews(Payments state, Payment.Id payment, ProviderReport report) {
+        Optional<RefundStanding> known = find(state, payment, report).map(state.books::standing);
+        if (report.providerId().isEmpty()) {
+            return known.filter(one -> one.status() == RefundStanding.Status.PENDING)
+                            .isPresent()
+                    && report.refundStatus() != RefundStanding.Status.PENDING;
+        }
+        return known.map(one -> one.providerId().isEmpty() || one.status().compareTo(report.refundStatus()) < 0)
+                .orElse(report.amount() > 0);
+    }
+
+    /** Takes a report that {@link #isNews}. */
+    public void take(Payment payment, ProviderReport report) {
+        Refund refund = find(state, payment.id(), report).orElseGet(() -> adopt(payment, report));
+        RefundStanding before = state.books.standing(refund);
+        boolean isOfFormat2 = !state.books.refunds.contains(refund.id());
+        state.books.refunds.put(before.knownAs(report.providerId()));
+        if (report.refundStatus() == RefundStanding.Status.FAILED) {
+            if (before.status() != RefundStanding.Status.FAILED) {
+                fail(refund, report.reason(), report.providerId().isEmpty() ? 0 : moment.timeNanos());
+            }
+        } else if (before.status() == RefundStanding.Status.PENDING
+                && report.refundStatus() == RefundStanding.Status.SUCCEEDED) {
+            succeed(refund, !isOfFormat2);
+        } else if (before.status() == RefundStanding.Status.PENDING) {
+            long now = moment.timeNanos();
+            Retry last = state.refunding
+                    .find(refund.id())
+                    .map(StripeSession.Refunding::retry)
+                    .orElse(Retry.now(now));
+            state.refunding.put(
+                    new StripeSession.Refunding(refund.id(), StripeRequest.patiently(last, now), StripeAnswer.PENDING));
+        }
+    }
+
+    /** Books a refund that was made at the provider; one that has failed already is only listed. */
+    private Refund adopt(Payment payment, ProviderReport report) {
+        Refund refund =
+                new Refund(freeId(payment, report.providerId()), payment.id().paymentId(), "", report.amount());
+        new Adjustments(state, moment).release(record(refund));
+        if (report.refundStatus() == RefundStanding.Status.FAILED) {
+            state.books.refunds.put(new RefundStanding(
+                    refund.id(),
+                    RefundStanding.Origin.PROVIDER,
+                    RefundStanding.Status.FAILED,
+                    report.providerId(),
+                    report.reason(),
+                    moment.timeNanos()));
+        } else {
+            state.books.refunds.put(
+                    RefundStanding.of(refund.id(), RefundStanding.Origin.PROVIDER, RefundStanding.Status.PENDING));
+            new Claiming(state, payment.id(), moment)
+                    .add(new Claims(refund.amount(), 0, 0, 0), refund.purpose("refund at the provider"));
+        }
+        return refund;
+    }
+
+    /** Ends a pending refund that the provider has confirmed. */
+    public void succeed(Refund refund) {
+        succeed(refund, state.books.refunds.contains(refund.id()));
+    }
+
+    /** Format 2 announces a refund when it is requested, so its success is no news. */
+    private void succeed(Refund refund, boolean isNews) {
+        stopAsking(refund);
+        state.books
+                .refunds
+                .find(refund.id())
+                .ifPresent(one -> state.books.refunds.put(one.with(RefundStanding.Status.SUCCEEDED)));
+        if (isNews) {
+            state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_SUCCEEDED, moment);
+            tell(refund, PaymentOutcome.News.REFUND_SUCCEEDED);
+        }
+    }
+
+    /**
+     * Undoes the booking of a refund.
+     *
+     * @param atNanos see {@code RefundStanding.failedAtNanos}
+     */
+    public void fail(Refund refund, String reason, long atNanos) {
+        RefundStanding before = state.books.standing(refund);
+        stopAsking(refund);
+        state.books.refunds.put(new RefundStanding(
+                refund.id(), before.origin(), RefundStanding.Status.FAILED, before.providerId(), reason, atNanos));
+        Claiming claiming = new Claiming(state, refund.payment(), moment);
+        Purpose purpose = refund.purpose("failed refund");
+        switch (before.origin()) {
+            case REQUEST -> claiming.restore(refund, purpose);
+            case LATE_CHARGE -> claiming.owe(refund.amount(), purpose);
+            case PROVIDER -> claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose);
+        }
+        claiming.note("refund " + refund.id().refundId() + " failed: " + reason);
+        state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_FAILED, moment);
+        tell(refund, PaymentOutcome.News.REFUND_FAILED);
+    }
+
+    private void stopAsking(Refund refund) {
+        if (state.refunding.contains(refund.id())) {
+            state.refunding.remove(refund.id());
+        }
+    }
+
+    /** A late charge belongs to an attempt that its orderer has given up. */
+    private void tell(Refund refund, PaymentOutcome.News news) {
+        if (state.payment(refund.payment()).isPaid()) {
+            state.tellLater(refund.payment(), news, refund.amount(), refund.id().refundId(), moment);
+        }
+    }
+
+    /** Refunds a part of an order, or of a late charge whose refund has failed. */
+    public void begin(Refund refund) {
+        Payment payment = state.payment(refund.payment());
+        Claiming claiming = new Claiming(state, payment.id(), moment);
+        if (payment.isPaid()) {
+            claiming.withdraw(payment.order(refund.orderId()).orElseThrow(), refund.amount(), refund.purpose("refund"));
+            request(refund, RefundStanding.Origin.REQUEST);
+        } else {
+            claiming.owe(-refund.amount(), refund.purpose("refund"));
+            request(refund, RefundStanding.Origin.LATE_CHARGE);
+        }
+    }
+
+    /** Returns {@code wanted}, with a suffix if a client has used that refund id. */
+    public Refund.Id freeId(Payment payment, String wanted) {
+        Refund.Id id = new Refund.Id(payment.id().tenant(), wanted);
+        while (state.refunds.contains(id)) {
+            id = id.next();
+        }
+        return id;
+    }
+}

@@ -1,0 +1,85 @@
+package io.windlass.features.payment.reports;
+
+import io.windlass.features.payment.charges.Income;
+import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payment.Status;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.features.payment.state.StripeSession.Step;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+
+/** Events of sessions at Stripe. */
+public sealed interface StripeEvent extends PaymentEvent {
+    /**
+     * A request or a webhook reported on a session. A charge is booked whatever the payment's
+     * status.
+     */
+    @Message(value = 0x0792, version = 2, format = 2)
+    record SessionNoted(StripeCommand.NoteSession cause) implements StripeEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Payment payment = state.payment(cause.id());
+            StripeSession session =
+                    state.sessions.find(cause.id()).orElseThrow().with(cause.news());
+            state.stripe.index(session, moment);
+            if (cause.news().isPaid()) {
+                state.sessions.put(session.with(Step.WATCH, session.retry().done()));
+                new Income(state, payment, moment).take("paid");
+            } else if (cause.news().isExpired()) {
+                state.sessions.put(session.with(Step.WATCH, session.retry().done()));
+                state.fail(payment, reasonOr("not paid in time"), moment);
+            } else {
+                ask(state, payment, moment, session);
+            }
+        }
+
+        /**
+         * Schedules the next request. A refused creation fails the payment: no buyer saw its page.
+         */
+        private void ask(Payments state, Payment payment, Moment moment, StripeSession session) {
+            long now = moment.timeNanos();
+            boolean isNone = cause.isRefused() && session.sessionId().isEmpty();
+            // The debit of a payment that has ended may still succeed, and must then be refunded.
+            boolean isLate = !payment.isOpen() && !session.intent().isEmpty();
+            boolean isDebit = state.books.isOpen(payment.id().tenant())
+                    && (cause.news().isComplete() || payment.status() == Status.PROCESSING || isLate);
+            Retry again = isDebit ? StripeRequest.patiently(session.retry(), now) : session.again(payment, now);
+            Retry next = isNone ? session.retry().done() : again;
+            state.sessions.put(session.with(nextStep(session, payment), next));
+            if (isNone) {
+                state.fail(payment, reasonOr("Stripe has refused it"), moment);
+            } else if (next.isOver() && payment.isOpen()) {
+                state.payments.put(payment.with(
+                        Status.UNKNOWN,
+                        now,
+                        reasonOr("Stripe does not explain it"),
+                        payment.retry().done()));
+            } else if (cause.news().isComplete()
+                    && (payment.status() == Status.REQUIRES_ACTION
+                            || (isDebit && payment.status() == Status.UNKNOWN))) {
+                state.payments.put(
+                        payment.with(Status.PROCESSING, new Payment.Attempt(now, "debit started", next.nextNanos())));
+            } else if (!cause.reason().isEmpty()) {
+                state.payments.put(
+                        payment.with(payment.status(), new Payment.Attempt(now, cause.reason(), next.nextNanos())));
+            }
+        }
+
+        private String reasonOr(String usual) {
+            return cause.reason().isEmpty() ? usual : cause.reason();
+        }
+
+        /** Expires the session of an ended payment, or reads it if Stripe refused the expiry. */
+        private Step nextStep(StripeSession session, Payment payment) {
+            if (session.sessionId().isEmpty()) {
+                return Step.CREATE;
+            }
+            boolean hasRefusedEnd = session.step() == Step.EXPIRE && cause.isRefused();
+            return payment.isOpen() || hasRefusedEnd ? Step.WATCH : Step.EXPIRE;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.windlass.features.payment.sellers;
+
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
+/** Commands for sellers. */
+public sealed interface SellerCommand extends PaymentCommand {
+    /** Adds or changes a seller. */
+    @Message(value = 0x0701, version = 2, format = 2)
+    record PutSeller(
+            Seller.Id id,
+            String name,
+            Denomination money,
+            int fee,
+            @Since(2) String stripeAccount) implements SellerCommand, Edit<Payments>, AddsRows {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, id);
+        }
+
+        /** The row of a new seller. */
+        public Seller seller() {
+            return new Seller(id, name, money, fee, 0, 0, 0);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Seller> before = state.sellers.find(id);
+            if (before.isPresent() && !before.get().money().equals(money)) {
+                return Outcome.refused(PaymentRejection.SELLER_EXISTS_DIFFERENT);
+            }
+            return before.isPresent()
+                            && before.get().name().equals(name)
+                            && before.get().fee() == fee
+                            && StripeTransfer.destination(state, id).equals(stripeAccount)
+                    ? PaymentCommand.done(edited(state).orElseThrow())
+                    : Outcome.logged(new SellerEvent.SellerPut(this, before.isEmpty()));
+        }
+    }
+
+    /** Changes a seller, and keeps the members that its request has left out. */
+    @Message(value = 0x0723, version = 2, format = 3)
+    record ChangeSeller(PutSeller put, boolean keepsFee, boolean keepsAccount)
+            implements SellerCommand, Edit<Payments>, AddsRows {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, put.id);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            int fee = state.sellers
+                    .find(put.id)
+                    .filter(known -> keepsFee)
+                    .map(Seller::fee)
+                    .orElse(put.fee);
+            String account = keepsAccount ? StripeTransfer.destination(state, put.id) : put.stripeAccount;
+            return new PutSeller(put.id, put.name, put.money, fee, account).decide(state, moment);
+        }
+    }
+
+    /**
+     * Stops or resumes new payments to a seller. Its money, refunds and payouts are not affected.
+     */
+    @Message(value = 0x072F, format = 3)
+    record CloseSeller(Seller.Id id, boolean isClosed) implements SellerCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, id);
+        }
+
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (!state.sellers.contains(id)) {
+                return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND);
+            }
+            return state.closedSellers.contains(id) == isClosed
+                    ? PaymentCommand.done(edited(state).orElseThrow())
+                    : Outcome.logged(new SellerEvent.SellerClosed(this));
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.windlass.features.payment.sellers;
+
+import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.PaymentEvent;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.features.wallet.orders.AccountOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.DeferringEvent;
+import io.windlass.kernel.rule.Moment;
+import java.util.function.BooleanSupplier;
+
+/** Events of sellers. */
+public sealed interface SellerEvent extends PaymentEvent {
+    /**
+     * A seller was added or changed.
+     *
+     * @param isNew whether the event creates it
+     */
+    @Message(value = 0x0781, version = 2, format = 2)
+    record SellerPut(SellerCommand.PutSeller cause, boolean isNew) implements SellerEvent, DeferringEvent<Payments> {
+        @Override
+        public BooleanSupplier awaited(Payments committed, Moment moment) {
+            return AccountOrder.opened(committed.channels(), moment.partition());
+        }
+
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            if (!cause.stripeAccount().equals(StripeTransfer.destination(state, cause.id()))) {
+                state.destinations.put(new StripeTransfer.Destination(cause.id(), cause.stripeAccount()));
+            }
+            Seller seller = cause.seller();
+            if (isNew) {
+                state.ledger.open(seller.id().tenant(), Ledger.accounts(seller), seller.money(), moment);
+                state.sellers.put(seller);
+            } else {
+                Seller before = state.sellers.find(cause.id()).orElseThrow();
+                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut()));
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            Seller.Shown shown = cause.seller().shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
+            return isNew ? Answer.created(shown) : Answer.done(shown);
+        }
+    }
+
+    /** A seller was closed or opened again. */
+    @Message(value = 0x07B5, format = 3)
+    record SellerClosed(SellerCommand.CloseSeller cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            if (cause.isClosed()) {
+                state.closedSellers.put(new Seller.Closed(cause.id()));
+            } else {
+                state.closedSellers.remove(cause.id());
+            }
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(state.sellers
+                    .find(cause.id())
+                    .orElseThrow()
+                    .shown(StripeTransfer.destination(state, cause.id()), cause.isClosed()));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Sellers and their statements. */
+package io.windlass.features.payment.sellers;

@@ -1,0 +1,2 @@
+/** The entries, days and mismatches that reconciliations compare. */
+package io.windlass.features.payment.settlement;

@@ -1,0 +1,61 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.PartialIndex;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The committed rows that may need an operator, by id. */
+public final class StuckRows {
+
+    public final PartialIndex<Payment> payments;
+    public final PartialIndex<StripeSession> sessions;
+    public final PartialIndex<StripeSession.Refunding> refunds;
+    public final PartialIndex<RefundStanding> unreturned;
+    public final PartialIndex<Payout> payouts;
+    public final PartialIndex<PendingTransfer> postings;
+
+    StuckRows(Payments state) {
+        this.payments = new PartialIndex<>(
+                state.payments,
+                one -> one.status() == Payment.Status.UNKNOWN && one.retry().isOver(),
+                one -> one.id().tenant(),
+                one -> one.id().paymentId());
+        this.sessions = new PartialIndex<>(
+                state.sessions,
+                StripeSession::isOverdue,
+                one -> one.id().tenant(),
+                one -> one.id().paymentId());
+        this.refunds = new PartialIndex<>(
+                state.refunding,
+                one -> one.retry().isOver(),
+                one -> one.id().tenant(),
+                one -> one.id().refundId());
+        this.unreturned = new PartialIndex<>(
+                state.books.refunds,
+                RefundStanding::isUnreturned,
+                one -> one.id().tenant(),
+                one -> one.id().refundId());
+        this.payouts = new PartialIndex<>(
+                state.payouts,
+                one -> one.status() == Payout.Status.PROCESSING,
+                one -> one.id().tenant(),
+                one -> one.id().payoutId());
+        this.postings = new PartialIndex<>(
+                state.postings,
+                one -> !one.retry().isOver(),
+                PendingTransfer::tenant,
+                one -> one.id().toString());
+    }
+
+    /** The last id of the page after {@code cursor}; empty if that page is the last. */
+    public Optional<String> pageEnd(int tenant, Optional<String> cursor, int limit) {
+        List<String> ids = Stream.of(payments, sessions, refunds, unreturned, payouts, postings)
+                .flatMap(index -> index.names(tenant, cursor, limit + 1))
+                .distinct()
+                .sorted()
+                .toList();
+        return Pages.next(ids, limit, id -> id);
+    }
+}

@@ -1,0 +1,67 @@
+package io.windlass.features.payment.sellers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.features.payment.Shop;
+import io.windlass.features.payment.provider.PaymentSettings.Stripe;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.effect.Announcement;
+import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.rule.Deadlines;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the balances of sellers and the notifications of shops. */
+class SellersTest {
+    private final Shop shop = new Shop(Stripe.NONE);
+
+    @Test
+    void anOrderKeepsTheFeeOfItsDelivery() {
+        shop.sell("p-1", "o-1");
+        shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
+        assertTrue(shop.balance().contains("\"payable\":\"27.00\""), shop.balance());
+        shop.seller("50");
+        shop.refund("p-1", "o-1", "r-1", "10.00");
+        assertTrue(shop.balance().contains("\"payable\":\"18.00\""), shop.balance());
+    }
+
+    @Test
+    void aPayoutIsNotPaidBeforeTheWalletHasMovedItsMoney() {
+        shop.sell("p-1", "o-1");
+        shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
+        shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00");
+        shop.pass(Duration.ofSeconds(5));
+        String payout = shop.call("GET /v1/payouts/{payout_id}", "payout_id", "out-1");
+        assertTrue(payout.contains("PROCESSING"), payout);
+    }
+
+    @Test
+    void aSellerTakesNoMoreMoneyThanCanBeCounted() {
+        Denomination dollar = new Denomination(1, "USD", 2);
+        Seller seller = new Seller(new Seller.Id(0, "s1"), "Books", dollar, 0, 0, 0, 0);
+        long half = Long.MAX_VALUE / 2;
+        assertFalse(seller.plus(half - 5, 5, 0).isFull());
+        assertTrue(seller.plus(half - 5, 6, 0).isFull());
+        assertFalse(seller.plus(half, -6, 0).isFull());
+    }
+
+    @Test
+    void newsOfALargePaymentAreShortEnoughForWebhooks() {
+        String[] orders =
+                IntStream.range(0, 50).mapToObj(i -> "o".repeat(250) + i).toArray(String[]::new);
+        shop.open("p-1", orders);
+        shop.call("POST /v1/payments/{payment_id}/cancel", "payment_id", "p-1");
+        Announcement news =
+                (Announcement) shop.feature().effects(shop.committed(), Deadlines.at(Long.MAX_VALUE - 1)).stream()
+                        .findFirst()
+                        .orElseThrow()
+                        .call();
+        String body = JsonText.of(news.data());
+        assertTrue(body.contains("CANCELLED") && body.length() < 16 * 1024, body);
+        assertEquals(1, shop.committed().parcels.count());
+    }
+}
