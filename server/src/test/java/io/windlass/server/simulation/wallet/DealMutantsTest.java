@@ -49,7 +49,7 @@ class DealMutantsTest {
                     "I16"),
             new Planted(
                     "a striped account is closed though its stripes have money",
-                    new SourceMutant(WALLET + "ledger/Closing.java", "posted == 0 && !hasReserved", "!hasReserved"),
+                    new SourceMutant(WALLET + "standing/Closing.java", "posted == 0 && !hasReserved", "!hasReserved"),
                     "I10"),
             new Planted(
                     "a branch stays when it has ended",

@@ -12,7 +12,10 @@
  *   legacy     Sagas as format 2 logged them
  *   saga       a transfer between two partitions
  *   accounts   open, freeze, close, currencies, striping
- *   ledger     rows, amounts, refusals, and the transfer inside one partition
+ *   ids        transaction ids that are unique across partitions
+ *   ledger     rows, refusals, and the transfer inside one partition
+ *   standing   the kind, state, balances and stripes of an account
+ *   money      currencies and amounts
  * </pre>
  *
  * <p>A package imports only those below it. {@code WalletState} joins their state.

@@ -1,17 +1,17 @@
 package io.windlass.features.wallet.accounts;
 
-import io.windlass.features.wallet.ledger.AccountKind;
-import io.windlass.features.wallet.ledger.AccountState;
-import io.windlass.features.wallet.ledger.Amounts;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Direction;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Read;

@@ -3,16 +3,16 @@ package io.windlass.features.wallet.accounts;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountDocument;
-import io.windlass.features.wallet.ledger.AccountProfile;
-import io.windlass.features.wallet.ledger.Balances;
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Direction;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -34,13 +34,7 @@ public sealed interface AccountEvent extends WalletEvent {
         @Override
         default Answer answer(Wallets state, Moment moment) {
             AccountProfile profile = state.account(change().handle()).profile();
-            return Answer.done(new AccountDocument(
-                    state.idOf(profile),
-                    profile,
-                    state.currency(profile.currency()),
-                    change().after(),
-                    state.metadataOf(profile),
-                    moment.position()));
+            return Answer.done(AccountDocument.of(state, profile, change().after(), moment.position()));
         }
     }
 

@@ -1,10 +1,10 @@
 package io.windlass.features.wallet.accounts;
 
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
@@ -45,7 +45,7 @@ public sealed interface CurrencyCommand extends WalletCommand {
                 Differences differs =
                         new Differences().compare("scale", row.scale(), scale).compare("name", state.nameOf(row), name);
                 return differs.isEmpty()
-                        ? Outcome.answered(Answer.done(WalletDocuments.currency(row, name)))
+                        ? Outcome.answered(Answer.done(CurrencyDocument.of(row, name)))
                         : WalletCommand.refused(WalletRejection.CURRENCY_EXISTS_DIFFERENT, differs::write);
             }
             if (change != 0 && change != next) {

@@ -1,10 +1,10 @@
 package io.windlass.features.wallet.accounts;
 
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Registry;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.money.Registry;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Width;
@@ -36,7 +36,7 @@ public sealed interface CurrencyEvent extends WalletEvent {
         @Override
         public Answer answer(Wallets state, Moment moment) {
             Currency row = Currency.of(number, code, 0, scale, change, 0);
-            return Answer.created(WalletDocuments.currency(row, name));
+            return Answer.created(CurrencyDocument.of(row, name));
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.accounts;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.money.Currency;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,16 +1,16 @@
 package io.windlass.features.wallet.accounts;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.ledger.AccountState;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Closing;
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.Direction;
-import io.windlass.features.wallet.ledger.Stripe;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Closing;
+import io.windlass.features.wallet.standing.Direction;
+import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;

@@ -4,10 +4,7 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.StripedAccount;
-import io.windlass.features.wallet.ledger.AccountKind;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletAccount;
@@ -15,6 +12,9 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Access;
@@ -154,11 +154,9 @@ final class AccountEndpoints {
                 PATH + path,
                 summary,
                 Preconditions.withIfMatch(fields),
-                new Verb.Run<>(WalletResults.ACCOUNT, request -> plan(request, action)));
-    }
-
-    private static Read<Plan<Wallets>> plan(Request request, Action action) {
-        return Read.good(StripedChange.of(request, target -> action.of(request, target)));
+                new Verb.Run<>(
+                        WalletResults.ACCOUNT,
+                        request -> Read.good(StripedChange.of(request, target -> action.of(request, target)))));
     }
 
     private static AccountCommand freeze(Request request, AccountCommand.Target target) {

@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.accounts.CurrencyCommand;
-import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.accounts.CurrencyDocument;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -12,12 +12,14 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 
 /** The endpoints of currencies. */
 final class CurrencyEndpoints {
-    private static final Question<Wallets> LIST =
-            (state, now) -> new Finding.Found<>(Answer.done(WalletDocuments.currencies(state)));
+    private static final Question<Wallets> LIST = (state, now) -> new Finding.Found<>(Answer.done(currencies(state)));
 
     static final List<Endpoint<Wallets>> ALL = List.of(
             WalletEndpoints.get(
@@ -26,7 +28,7 @@ final class CurrencyEndpoints {
                     "Lists the currencies",
                     List.of(),
                     new Verb.Ask<>(
-                            WalletResults.CURRENCIES,
+                            RecordEndpoint.result(Listed.class),
                             request -> Read.good(new Verb.Inquiry<>(Route.lowest(request.tenant()), LIST)))),
             WalletEndpoints.operate(
                     122,
@@ -35,9 +37,24 @@ final class CurrencyEndpoints {
                     "Registers a currency",
                     List.of(WalletFields.CODE, WalletFields.SCALE, WalletFields.NAME),
                     new Verb.Submit<>(
-                            WalletResults.CURRENCY, WalletResults.DONE_OR_CREATED, CurrencyEndpoints::register)));
+                            RecordEndpoint.result(CurrencyDocument.class),
+                            WalletResults.DONE_OR_CREATED,
+                            CurrencyEndpoints::register)));
 
     private CurrencyEndpoints() {}
+
+    private record Listed(
+            @Property(example = "1") long edition,
+            @Property(example = "1") long number,
+            @Property List<CurrencyDocument> currencies)
+            implements RecordDocument {}
+
+    private static Listed currencies(Wallets state) {
+        List<CurrencyDocument> all = state.allCurrencies().stream()
+                .map(row -> CurrencyDocument.of(row, state.nameOf(row)))
+                .toList();
+        return new Listed(state.registry().edition(), state.registry().number(), all);
+    }
 
     private static Read<Verb.Intent<Wallets>> register(Request request) {
         return Read.good(new Verb.Intent<>(

@@ -1,13 +1,13 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.holds.HoldLeg;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;

@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.features.wallet.ids.IdGuard;
+import io.windlass.features.wallet.ids.IdUse;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.IdClaim;
-import io.windlass.features.wallet.ledger.IdGuard;
-import io.windlass.features.wallet.ledger.IdUse;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;

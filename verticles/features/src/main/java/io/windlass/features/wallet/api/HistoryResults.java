@@ -1,13 +1,15 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.features.wallet.history.BalancesQuery;
 import io.windlass.features.wallet.history.EventCut;
 import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.history.Statement;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The bodies of answers about the past, each declared once. */
 final class HistoryResults {
@@ -29,15 +31,12 @@ final class HistoryResults {
             Member.of("leg", Shapes.whole(0, 0)),
             Member.of(WalletFields.VALUE_DATE).orNull());
 
-    private static final Result BALANCE =
-            Result.of(WalletResults.amount("balance", "0.00"), Member.of("at", Shapes.time()));
+    private static final Result BALANCE = RecordEndpoint.result(Statement.Boundary.class);
 
-    static final Result EXPLANATION = new Result(Stream.concat(
-                    WalletResults.BALANCE.members().stream(),
-                    Stream.of(
-                            Member.of("event", new Result.One(ROW)),
-                            Member.of("previous_position", Shapes.position()).orNull()))
-            .toList());
+    static final Result EXPLANATION = WalletResults.extended(
+            WalletResults.BALANCE,
+            Member.of("event", new Result.One(ROW)),
+            Member.of("previous_position", Shapes.position()).orNull());
 
     static final Result STATEMENT = Result.of(
             Member.of("opening", new Result.One(BALANCE)),
@@ -49,12 +48,7 @@ final class HistoryResults {
             Member.of("cut", new Result.Value(HistoryFields.CUT.type(), "[\"1:4\"]")),
             Member.of("balances", Shapes.list(WalletResults.BALANCE)),
             Member.of("missing", new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
-            Member.of(
-                    "in_transit",
-                    Shapes.list(Result.of(
-                            Member.of("account_id", Shapes.text("%transit")),
-                            Member.of("currency", Shapes.text("USD")),
-                            WalletResults.amount("posted", "-25.00")))));
+            Member.of("in_transit", Shapes.list(RecordEndpoint.result(BalancesQuery.TransitBalance.class))));
 
     static final Result HOLDS = Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
 

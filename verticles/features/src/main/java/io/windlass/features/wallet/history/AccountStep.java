@@ -2,7 +2,6 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
-import io.windlass.features.wallet.ledger.Balances;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Skips;
@@ -12,6 +11,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.CreditDecided;
 import io.windlass.features.wallet.legacy.TransferEnded;
 import io.windlass.features.wallet.legacy.TransferReserved;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.rule.Event;
 import java.util.List;
 import java.util.Optional;

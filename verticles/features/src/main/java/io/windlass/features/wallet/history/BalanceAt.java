@@ -2,12 +2,12 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Finding;
@@ -81,19 +81,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
 
     /** Renders past balances in the same format as current ones. */
     public static Document balance(Found found, Wallets state) {
-        return balance(found.account, found.standing, found.cut, state);
-    }
-
-    /** Renders {@code standing} as of {@code then} in the same format as current balances. */
-    static Document balance(WalletAccount account, Balances standing, Moment then, Wallets state) {
-        String accountId = state.idOf(account.profile());
-        Currency currency = state.currency(account.profile().currency());
-        return out -> {
-            out.text("account_id", accountId);
-            out.text("currency", currency.code());
-            WalletDocuments.balances(out, currency, standing);
-            WalletDocuments.moment(out, then);
-        };
+        return WalletDocuments.balance(state, found.account.profile(), found.standing, found.cut);
     }
 
     /** Renders the balances with the event that produced them. */
@@ -103,13 +91,15 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         Document event = StatementRow.of(found.stop, found.earlier)
                 .whole(state.idOf(found.account.profile()), currency, state)
                 .document(currency.format(found.standing.posted()));
+        return explanation(
+                balance, event, found.earlier.map(stop -> stop.logged().moment()));
+    }
+
+    static Document explanation(Document balance, Document event, Optional<Moment> previous) {
         return out -> {
             balance.write(out);
             out.object("event", event);
-            WalletDocuments.textOrNull(
-                    out,
-                    "previous_position",
-                    found.earlier.map(stop -> stop.logged().moment().position()));
+            WalletDocuments.textOrNull(out, "previous_position", previous.map(Moment::position));
         };
     }
 }

@@ -1,16 +1,19 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.Comparator;
@@ -36,6 +39,13 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
      */
     private record Part(
             int partition, long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
+
+    /** The money of one currency that is between partitions. */
+    public record TransitBalance(
+            @Property(example = JournalEntry.TRANSIT) String accountId,
+            @Described.CurrencyCode String currency,
+            @Described.Amount String posted)
+            implements RecordDocument {}
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
@@ -127,11 +137,8 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
         List<String> positions = reached.positions();
         List<Document> inTransit = transit.entrySet().stream()
                 .filter(sum -> sum.getValue().signum() != 0)
-                .<Document>map(sum -> out -> {
-                    out.text("account_id", JournalEntry.TRANSIT);
-                    out.text("currency", sum.getKey().code());
-                    out.text("posted", sum.getKey().format(sum.getValue()));
-                })
+                .<Document>map(sum -> new TransitBalance(
+                        JournalEntry.TRANSIT, sum.getKey().code(), sum.getKey().format(sum.getValue())))
                 .toList();
         List<StripeSum> balances =
                 accountIds.stream().map(all::get).filter(Objects::nonNull).toList();

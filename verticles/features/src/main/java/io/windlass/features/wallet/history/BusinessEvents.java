@@ -6,14 +6,14 @@ import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.LegsApplied;
-import io.windlass.features.wallet.ledger.AccountProfile;
-import io.windlass.features.wallet.ledger.AccountState;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
@@ -160,7 +160,7 @@ public final class BusinessEvents {
                     EventNames.ACCOUNT_OPENED,
                     opened.handle(),
                     AccountState.OPEN,
-                    out -> out.object("metadata", opened.opening().metadata().document()),
+                    out -> out.object("metadata", opened.opening().metadata()),
                     moment,
                     state);
         }

@@ -5,16 +5,17 @@ import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.OpenHoldGroup;
 import io.windlass.features.wallet.holds.TriedHold;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import java.util.ArrayList;
@@ -36,19 +37,34 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
     record Part(long count, List<Row> oldest) {}
 
     /** An open transfer; its id counts for the account {@code coordinator}. */
-    record Row(Transfer transfer, String coordinator, Currency money, int partition, Moment begun) implements Document {
-        @Override
-        public void write(DocumentWriter out) {
-            out.text("transaction_id", transfer.id().words());
-            out.text("from_account", transfer.from().text());
-            out.text("to_account", transfer.to().text());
-            out.text("amount", money.format(transfer.amount()));
-            out.text("currency", money.code());
-            out.text("to_partition", Integer.toString(partition));
-            WalletDocuments.moment(out, begun);
-            out.text("coordinator_account", coordinator);
+    record Row(Transfer transfer, String coordinator, Currency money, int partition, Moment begun) {
+        ShownRow shown() {
+            return new ShownRow(
+                    transfer.id(),
+                    transfer.from().text(),
+                    transfer.to().text(),
+                    money.format(transfer.amount()),
+                    money.code(),
+                    Integer.toString(partition),
+                    new Described.At(begun),
+                    coordinator);
         }
     }
+
+    /** An open transfer as clients see it. */
+    public record ShownRow(
+            @Property(example = "t-1") CommandId transactionId,
+            @Property(example = "bank") String fromAccount,
+            @Property(example = "alice") String toAccount,
+            @Described.Amount String amount,
+            @Described.CurrencyCode String currency,
+            @Described.Partition String toPartition,
+            Described.At begun,
+            @Property(example = "alice") String coordinatorAccount) {}
+
+    /** The answer. */
+    public record Shown(
+            @Property(example = "1") long total, @Property List<ShownRow> rows) implements RecordDocument {}
 
     @Override
     public Part part(Cut cut, Moment moment) {
@@ -136,9 +152,6 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
         long count = parts.stream().mapToLong(Part::count).sum();
         List<Row> rows =
                 oldest(parts.stream().flatMap(part -> part.oldest().stream()).toList());
-        return Answer.done(out -> {
-            out.number("total", count);
-            out.list("rows", rows);
-        });
+        return Answer.done(new Shown(count, rows.stream().map(Row::shown).toList()));
     }
 }

@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Timestamps;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;

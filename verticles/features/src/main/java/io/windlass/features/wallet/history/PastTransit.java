@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Direction;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.AccountProfile;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;

@@ -2,9 +2,9 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.ledger.Balances;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.query.LoggedEvents;
 import java.util.Arrays;
 import java.util.Optional;

@@ -3,10 +3,11 @@ package io.windlass.features.wallet.history;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -14,6 +15,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,16 +51,17 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
 
     private record Balance(long posted, long atNanos) {
         Document document(Currency currency) {
-            return balance(currency.format(posted), atNanos);
+            return new Boundary(currency.format(posted), atNanos);
         }
     }
 
     /** The opening or the closing of a statement. */
-    static Document balance(String posted, long atNanos) {
-        return out -> {
-            out.text("balance", posted);
-            out.text("at", Timestamps.format(atNanos));
-        };
+    public record Boundary(
+            @Described.ZeroAmount String balance,
+            @Described.Time String at) implements RecordDocument {
+        Boundary(String balance, long atNanos) {
+            this(balance, Timestamps.format(atNanos));
+        }
     }
 
     @Override
@@ -163,12 +166,16 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     private Document document(Page page, WalletAccount account, Wallets state) {
         Currency currency = state.currency(account.profile().currency());
         List<Document> rows = new ArrayList<>();
-        Optional<String> next = fill(rows, page, currency, state).map(StatementCursor::text);
+        Optional<StatementCursor> next = fill(rows, page, currency, state);
+        return document(page.opening.document(currency), rows, page.closing.document(currency), next);
+    }
+
+    static Document document(Document opening, List<Document> rows, Document closing, Optional<StatementCursor> next) {
         return out -> {
-            out.object("opening", page.opening.document(currency));
+            out.object("opening", opening);
             out.list("rows", rows);
-            out.object("closing", page.closing.document(currency));
-            Pages.write(out, next);
+            out.object("closing", closing);
+            Pages.write(out, next.map(StatementCursor::text));
         };
     }
 }

@@ -2,12 +2,12 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.Direction;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.LoggedEvents;
 import java.time.LocalDate;

@@ -2,9 +2,9 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.AccountId;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;

@@ -1,11 +1,11 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.AccountProfile;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.Moment;
@@ -52,20 +52,17 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Writes the members of {@link WalletDocuments#balances}. */
-    void writeBalances(DocumentWriter out) {
-        out.text("posted", currency.format(sum(Balances::posted)));
-        out.text("held", currency.format(sum(Balances::held)));
-        out.text("incoming", currency.format(sum(Balances::incoming)));
-        out.text("available", currency.format(sum(Balances::available)));
-        out.number("version", version());
+    Described.Funds funds() {
+        return new Described.Funds(
+                currency.format(sum(Balances::posted)),
+                currency.format(sum(Balances::held)),
+                currency.format(sum(Balances::incoming)),
+                currency.format(sum(Balances::available)),
+                version());
     }
 
     @Override
     public void write(DocumentWriter out) {
-        out.text("account_id", accountId);
-        out.text("currency", currency.code());
-        writeBalances(out);
-        WalletDocuments.moment(out, moment);
+        new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment)).write(out);
     }
 }

@@ -2,12 +2,12 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.AccountDocument;
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.Stripe;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -97,11 +97,7 @@ public final class StripedAccount {
         if (stripes.isEmpty()) {
             return account;
         }
-        StripeSum sum = sum();
-        int count = stripes.get(0).partitions();
-        return out -> {
-            account.write(out, sum::writeBalances);
-            out.number("stripes", count);
-        };
+        long count = stripes.get(0).partitions();
+        return account.shown(sum().funds(), Optional.of(count));
     }
 }

@@ -1,9 +1,8 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.Balances;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
@@ -116,15 +115,10 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
 
     private static Document explanation(StripeSum sum, List<Part> parts) {
         Part newest = Collections.max(parts, Comparator.comparing(Part::last, StripedStatement.ORDER));
-        Optional<String> previous = Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
+        Optional<Moment> previous = Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
                 .filter(moment -> !moment.equals(newest.last))
-                .max(StripedStatement.ORDER)
-                .map(Moment::position);
+                .max(StripedStatement.ORDER);
         String balance = sum.currency().format(sum.sum(Balances::posted));
-        return out -> {
-            sum.write(out);
-            out.object("event", newest.event.document(balance));
-            WalletDocuments.textOrNull(out, "previous_position", previous);
-        };
+        return BalanceAt.explanation(sum, newest.event.document(balance), previous);
     }
 }

@@ -2,17 +2,16 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.StripeEvents.Row;
 import io.windlass.features.wallet.ledger.AccountId;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -75,15 +74,10 @@ public final class StripedStatement implements Plan<Wallets> {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
         }
         List<Document> page = new ArrayList<>();
-        Optional<String> next = merge(page).map(StatementCursor::text);
+        Optional<StatementCursor> next = merge(page);
         Document first = balance(opening, Math.max(place.fromNanos(), openedNanos));
         Document last = balance(closing, endNanos());
-        return Answer.done(out -> {
-            out.object("opening", first);
-            out.list("rows", page);
-            out.object("closing", last);
-            Pages.write(out, next);
-        });
+        return Answer.done(Statement.document(first, page, last, next));
     }
 
     /** Fills the page; returns where the next one begins. */
@@ -126,6 +120,6 @@ public final class StripedStatement implements Plan<Wallets> {
     }
 
     private Document balance(BigInteger posted, long atNanos) {
-        return Statement.balance(currency.orElseThrow().format(posted), atNanos);
+        return new Statement.Boundary(currency.orElseThrow().format(posted), atNanos);
     }
 }

@@ -1,13 +1,15 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.AccountKind;
 import io.windlass.features.wallet.ledger.AccountRow;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import java.math.BigInteger;
@@ -27,6 +29,27 @@ import java.util.stream.Stream;
  * @param tenant whose accounts are added up
  */
 public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
+    /** A partition as clients see it. */
+    public record PartitionSums(
+            @Described.Partition String partition,
+            @Described.Position String position,
+            @Property List<Sum> currencies) implements RecordDocument {}
+
+    /** A currency in one partition. */
+    public record Sum(
+            @Described.CurrencyCode String currency,
+            @Described.ZeroAmount String sum,
+            @Property(min = 1, example = "2") long accounts,
+            @Described.Amount String postedCustomers) {}
+
+    /** A currency in all partitions. */
+    public record Total(
+            @Described.CurrencyCode String currency,
+            @Described.ZeroAmount String sum,
+            @Described.Amount String postedCustomers,
+            @Described.ZeroAmount String inTransit)
+            implements RecordDocument {}
+
     /** The sums of one partition at a position, by the number of the currency. */
     record Part(int partition, long sequence, SortedMap<Integer, Line> lines) {
         Part(int partition, long sequence) {
@@ -56,13 +79,10 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         }
 
         private Document document() {
-            List<Document> documents =
-                    used().<Document>map(line -> line::writePart).toList();
-            return out -> {
-                out.text("partition", Integer.toString(partition));
-                out.text("position", position());
-                out.list("currencies", documents);
-            };
+            return new PartitionSums(
+                    Integer.toString(partition),
+                    position(),
+                    used().map(Line::shown).toList());
         }
     }
 
@@ -77,18 +97,13 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
                     accounts + other.accounts);
         }
 
-        private void writePart(DocumentWriter out) {
-            out.text("currency", currency.code());
-            out.text("sum", currency.format(sum));
-            out.number("accounts", accounts);
-            out.text("posted_customers", currency.format(customers));
+        private Sum shown() {
+            return new Sum(currency.code(), currency.format(sum), accounts, currency.format(customers));
         }
 
-        private void writeTotal(DocumentWriter out) {
-            out.text("currency", currency.code());
-            out.text("sum", currency.format(sum));
-            out.text("posted_customers", currency.format(customers));
-            out.text("in_transit", currency.format(transit));
+        private Document total() {
+            return new Total(
+                    currency.code(), currency.format(sum), currency.format(customers), currency.format(transit));
         }
     }
 
@@ -119,8 +134,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         boolean balanced = lines.stream().allMatch(line -> line.sum.signum() == 0);
         SortedMap<Integer, Line> sums = new TreeMap<>();
         lines.forEach(line -> sums.merge(line.currency.number(), line, Line::plus));
-        List<Document> totals =
-                sums.values().stream().<Document>map(line -> line::writeTotal).toList();
+        List<Document> totals = sums.values().stream().map(Line::total).toList();
         List<Document> documents = parts.stream().map(Part::document).toList();
         String cut = parts.stream().map(Part::position).collect(Collectors.joining(","));
         return Answer.done(out -> {

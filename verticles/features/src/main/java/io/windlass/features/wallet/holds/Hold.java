@@ -98,7 +98,12 @@ public record Hold(Id id, Terms terms, long expiresAtNanos, long captured, long 
         REJECTED,
         /** The receiver's partition has not answered. */
         @Code(6)
-        PENDING
+        PENDING;
+
+        @Override
+        public String word() {
+            return name();
+        }
     }
 
     /**

@@ -1,12 +1,15 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Timestamps;
-import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -21,6 +24,20 @@ import java.util.Optional;
  */
 public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejection> why, Currency money, Moment moment)
         implements Document {
+    /** The members that every hold has. */
+    public record Shown(
+            @Property(example = "h-1") CommandId holdId,
+            @Property Hold.Status status,
+            @Property(example = "alice") String fromAccount,
+            @Property(example = "bank", omitted = true) Optional<String> toAccount,
+            @Described.Amount String amount,
+            @Described.CurrencyCode String currency,
+            @Described.ZeroAmount String captured,
+            @Described.Amount String remaining,
+            @Described.Time Optional<String> expiresAt,
+            Described.At at)
+            implements RecordDocument {}
+
     public static HoldDocument of(Hold hold, Hold.Status status, Wallets state, Moment moment) {
         Currency money = state.currency(hold.terms().currency());
         return new HoldDocument(hold, status, Optional.empty(), money, moment);
@@ -35,22 +52,20 @@ public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejecti
     @Override
     public void write(DocumentWriter out) {
         Hold.Terms terms = hold.terms();
-        out.text("hold_id", terms.holdId().words());
-        out.text("status", status.name());
-        out.text("from_account", terms.from());
-        if (hold.hasReceiver()) {
-            out.text("to_account", terms.to());
-        }
-        out.text("amount", money.format(terms.amount()));
-        out.text("currency", money.code());
-        out.text("captured", money.format(hold.captured()));
-        out.text("remaining", money.format(hold.remaining()));
-        if (hold.expiresAtNanos() == Hold.NEVER) {
-            out.absent("expires_at");
-        } else {
-            out.text("expires_at", Timestamps.format(hold.expiresAtNanos()));
-        }
-        WalletDocuments.moment(out, moment);
+        Shown shown = new Shown(
+                terms.holdId(),
+                status,
+                terms.from(),
+                hold.hasReceiver() ? Optional.of(terms.to()) : Optional.empty(),
+                money.format(terms.amount()),
+                money.code(),
+                money.format(hold.captured()),
+                money.format(hold.remaining()),
+                Optional.of(hold.expiresAtNanos())
+                        .filter(nanos -> nanos != Hold.NEVER)
+                        .map(Timestamps::format),
+                new Described.At(moment));
+        shown.write(out);
         why.ifPresent(one -> out.text("code", one.code()));
     }
 }

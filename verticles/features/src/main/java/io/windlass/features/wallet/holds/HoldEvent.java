@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
@@ -10,6 +9,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Answer;
@@ -38,6 +38,12 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
     /** The command that placed the hold, if this event is its start or outcome. */
     default Optional<PlaceHold> placing() {
         return Optional.empty();
+    }
+
+    /** A refusal touches no account. */
+    @Override
+    default List<Posting> postings() {
+        return List.of();
     }
 
     /** Renders the hold as of this event. */
@@ -109,11 +115,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         public Document document(Wallets state, Moment moment) {
             Hold hold = Hold.of(cause.order(), cause.seconds(), moment);
             return HoldDocument.refused(hold, denial.why(), state, moment);
-        }
-
-        @Override
-        public List<Posting> postings() {
-            return List.of();
         }
     }
 
@@ -200,11 +201,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public Document document(Wallets state, Moment moment) {
             return out -> {};
-        }
-
-        @Override
-        public List<Posting> postings() {
-            return List.of();
         }
     }
 

@@ -1,8 +1,16 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import java.util.Optional;
 
 /**
  * An account as clients see it.
@@ -22,21 +30,52 @@ public record AccountDocument(
         Metadata metadata,
         String lastPosition)
         implements Document {
-    @Override
-    public void write(DocumentWriter out) {
-        write(out, members -> WalletDocuments.balances(members, currency, standing));
+    /** The members of the answer. */
+    public record Shown(
+            @Property(example = "alice") String accountId,
+            @Described.CurrencyCode String currency,
+            @Property AccountKind kind,
+            @Property AccountState state,
+            @Described.ZeroAmount String overdraftLimit,
+            Described.Funds funds,
+            @Described.Time String openedAt,
+            @Described.Position String lastPosition,
+
+            @Property(type = WalletFields.MetadataType.class, example = "{\"team\":\"red\"}")
+            Metadata metadata,
+
+            @Property(min = 2, example = "4", omitted = true)
+            Optional<Long> stripes)
+            implements RecordDocument {}
+
+    /** The account with {@code standing}, which the event at {@code position} has left. */
+    public static AccountDocument of(Wallets state, AccountProfile profile, Balances standing, String position) {
+        return new AccountDocument(
+                state.idOf(profile),
+                profile,
+                state.currency(profile.currency()),
+                standing,
+                state.metadataOf(profile),
+                position);
     }
 
-    /** Writes the account with the members of {@code balances}. */
-    public void write(DocumentWriter out, Document balances) {
-        out.text("account_id", accountId);
-        out.text("currency", currency.code());
-        out.text("kind", profile.kind().word());
-        out.text("state", standing.state().name());
-        out.text("overdraft_limit", currency.format(standing.overdraftLimit()));
-        balances.write(out);
-        out.text("opened_at", Timestamps.format(profile.openedAtNanos()));
-        out.text("last_position", lastPosition);
-        out.object("metadata", metadata.document());
+    @Override
+    public void write(DocumentWriter out) {
+        shown(new Described.Funds(currency, standing), Optional.empty()).write(out);
+    }
+
+    /** The account with {@code funds} in place of its own balances. */
+    public Shown shown(Described.Funds funds, Optional<Long> stripes) {
+        return new Shown(
+                accountId,
+                currency.code(),
+                profile.kind(),
+                standing.state(),
+                currency.format(standing.overdraftLimit()),
+                funds,
+                Timestamps.format(profile.openedAtNanos()),
+                lastPosition,
+                metadata,
+                stripes);
     }
 }

@@ -1,6 +1,9 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.table.RowCursor;
 
 /**

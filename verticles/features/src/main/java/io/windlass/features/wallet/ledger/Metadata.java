@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param texts by name; never changed after construction
  */
-public record Metadata(SortedMap<String, String> texts) {
+public record Metadata(SortedMap<String, String> texts) implements Document {
     /** The size to reserve for a command with metadata. */
     public static final int COMMAND_BYTES = 8_192;
 
@@ -30,9 +31,8 @@ public record Metadata(SortedMap<String, String> texts) {
         return texts.isEmpty();
     }
 
-    public Document document() {
-        return Answer.texts(texts);
-    }
+    @Override
+public void write(DocumentWriter out) { Answer.texts(texts).write(out); }
 
     public void write(Sink sink) {
         sink.u8(texts.size());

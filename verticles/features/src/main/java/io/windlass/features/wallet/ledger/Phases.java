@@ -1,7 +1,9 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -18,42 +20,37 @@ public record Phases(String protocol, List<Row> rows) {
     private static final String LOCAL = "local";
     public static final String REFUSED = "REFUSED";
 
-    /**
-     * A step.
-     *
-     * @param branch which side of the transfer takes it
-     * @param partition its partition
-     * @param phase the protocol phase
-     * @param state the result of the step
-     * @param moment its position and time; empty while it is pending
-     * @param error the code of its refusal
-     */
+    private static final String WORD = "^[A-Za-z-]+$";
+
+    /** A step on one side of the transfer. A pending one has no position and no time. */
     public record Row(
-            String branch,
-            int partition,
-            String phase,
-            String state,
-            Optional<Moment> moment,
-            Optional<WalletRejection> error)
-            implements Document {
-        @Override
-        public void write(DocumentWriter out) {
-            out.text("branch", branch);
-            out.text("partition", Integer.toString(partition));
-            out.text("phase", phase);
-            out.text("state", state);
-            if (moment.isPresent()) {
-                WalletDocuments.moment(out, moment.get());
-            } else {
-                out.absent("position");
-                out.absent("time");
-            }
-            out.number("attempts", moment.isPresent() ? 1 : 0);
-            if (error.isPresent()) {
-                out.text("last_error", error.get().code());
-            } else {
-                out.absent("last_error");
-            }
+            @Property(pattern = WORD, example = SOURCE) String branch,
+            @Described.Partition String partition,
+            @Property(pattern = WORD, example = "transfer") String phase,
+            @Property(pattern = WORD, example = "SETTLED") String state,
+            @Described.Position Optional<String> position,
+            @Described.Time Optional<String> time,
+            @Property(example = "1") long attempts,
+
+            @Property(pattern = WORD, example = "source-frozen")
+            Optional<String> lastError)
+            implements RecordDocument {
+        public Row(
+                String branch,
+                int partition,
+                String phase,
+                String state,
+                Optional<Moment> moment,
+                Optional<WalletRejection> error) {
+            this(
+                    branch,
+                    Integer.toString(partition),
+                    phase,
+                    state,
+                    moment.map(Moment::position),
+                    moment.map(Moment::timeNanos).map(Timestamps::format),
+                    moment.isPresent() ? 1 : 0,
+                    error.map(WalletRejection::code));
         }
     }
 

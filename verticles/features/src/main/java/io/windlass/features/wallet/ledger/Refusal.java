@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;

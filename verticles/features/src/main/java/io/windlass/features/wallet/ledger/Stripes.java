@@ -1,6 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.Closing;
+import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -109,7 +111,7 @@ public final class Stripes {
     }
 
     /** Whether the stripes put a transfer in another partition than the one with this number. */
-    boolean isMisrouted(Transfer transfer, int partition) {
+    public boolean isMisrouted(Transfer transfer, int partition) {
         Optional<Stripe> source = find(transfer.from().name());
         if (source.isEmpty()) {
             return false;

@@ -5,6 +5,8 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.TransferRefused.Party;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;

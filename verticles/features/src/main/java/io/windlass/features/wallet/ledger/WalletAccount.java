@@ -1,5 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.Balances;
+
 /**
  * An account, put together from its two rows.
  *

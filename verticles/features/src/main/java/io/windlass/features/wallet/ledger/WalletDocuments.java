@@ -2,6 +2,9 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
@@ -16,7 +19,6 @@ import java.util.Optional;
  * Builds response bodies. Values are copied from the rows first, so writing a body reads no state.
  */
 public final class WalletDocuments {
-    private static final int NUMERIC_DIGITS = 1_000;
 
     /** The reversals of a payment that has none. */
     public static final Reversal NOTHING = Reversal.none(new Reversal.Id(new Id128(0, 0), new Id128(0, 0)));
@@ -24,33 +26,20 @@ public final class WalletDocuments {
     private WalletDocuments() {}
 
     public static AccountDocument account(Wallets state, WalletAccount account, Moment now) {
-        AccountProfile profile = account.profile();
-        return new AccountDocument(
-                state.idOf(profile),
-                profile,
-                state.currency(profile.currency()),
-                account.standing(),
-                state.metadataOf(profile),
-                now.position(account.lastSequence()));
+        return AccountDocument.of(state, account.profile(), account.standing(), now.position(account.lastSequence()));
     }
 
     public static Document balance(Wallets state, WalletAccount account, Moment now) {
-        String accountId = state.idOf(account.profile());
-        Currency currency = state.currency(account.profile().currency());
-        return out -> {
-            out.text("account_id", accountId);
-            out.text("currency", currency.code());
-            balances(out, currency, account.standing());
-            moment(out, now);
-        };
+        return balance(state, account.profile(), account.standing(), now);
     }
 
-    public static void balances(DocumentWriter out, Currency currency, Balances standing) {
-        out.text("posted", currency.format(standing.posted()));
-        out.text("held", currency.format(standing.held()));
-        out.text("incoming", currency.format(standing.incoming()));
-        out.text("available", currency.format(standing.available()));
-        out.number("version", standing.version());
+    /** Renders the balances that an account had at {@code moment}. */
+    public static Document balance(Wallets state, AccountProfile account, Balances standing, Moment moment) {
+        String accountId = state.idOf(account);
+        Currency currency = state.currency(account.currency());
+        return out -> new Described.Balance(
+                        accountId, currency.code(), new Described.Funds(currency, standing), new Described.At(moment))
+                .write(out);
     }
 
     public static void moment(DocumentWriter out, Moment moment) {
@@ -109,7 +98,7 @@ public final class WalletDocuments {
         textOrNull(
                 out, "reverses", note.original().map(original -> original.id().words()));
         out.text("description", note.description());
-        out.object("metadata", note.metadata().document());
+        out.object("metadata", note.metadata());
         textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
         textOrNull(out, "hold_id", Optional.of(note.holdId()).filter(id -> !id.isEmpty()));
     }
@@ -151,37 +140,7 @@ public final class WalletDocuments {
                 }));
     }
 
-    public static Document currency(Currency currency, String name) {
-        return out -> {
-            out.text("code", currency.code());
-            if (currency.numeric() == 0) {
-                out.absent("numeric");
-            } else {
-                out.text("numeric", digits(currency.numeric()));
-            }
-            out.number("scale", currency.scale());
-            out.text("name", name);
-            out.text("status", "active");
-        };
-    }
-
-    public static Document currencies(Wallets state) {
-        Registry registry = state.registry();
-        List<Document> rows = state.allCurrencies().stream()
-                .map(row -> currency(row, state.nameOf(row)))
-                .toList();
-        return out -> {
-            out.number("edition", registry.edition());
-            out.number("number", registry.number());
-            out.list("currencies", rows);
-        };
-    }
-
     public static Document edition(int edition) {
         return out -> out.number("edition", edition);
-    }
-
-    private static String digits(int numeric) {
-        return Integer.toString(NUMERIC_DIGITS + numeric).substring(1);
     }
 }

@@ -1,5 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
@@ -136,7 +139,7 @@ public final class WalletFields {
     }
 
     /** Reads a map of strings and enforces the size limits of metadata. */
-    private static final class MetadataType implements FieldType<Metadata> {
+    static final class MetadataType implements FieldType<Metadata> {
         private static final int COUNT_MAX = 16;
         private static final int TEXT_BYTES_MAX = 1_024;
         private static final int BYTES_MAX = 4_096;

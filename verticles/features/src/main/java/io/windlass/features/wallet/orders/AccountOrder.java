@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.orders;
 
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.ledger.AccountKind;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.rule.Moment;

@@ -2,9 +2,9 @@ package io.windlass.features.wallet.orders;
 
 import io.windlass.base.wire.Decimals;
 import io.windlass.features.wallet.accounts.Iso4217;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;

@@ -1,8 +1,8 @@
 package io.windlass.features.wallet.packed;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.money.Amounts;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

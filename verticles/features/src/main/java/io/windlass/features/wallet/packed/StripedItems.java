@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ids.GuardedBatch;
+import io.windlass.features.wallet.ids.IdUse;
 import io.windlass.features.wallet.ledger.AccountView;
-import io.windlass.features.wallet.ledger.GuardedBatch;
-import io.windlass.features.wallet.ledger.IdUse;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;

@@ -2,13 +2,13 @@ package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sha256;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.endpoint.Packing;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;

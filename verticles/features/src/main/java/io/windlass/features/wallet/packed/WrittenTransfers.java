@@ -2,12 +2,12 @@ package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.ids.GuardedBatch;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.GuardedBatch;
 import io.windlass.features.wallet.ledger.LocalTransfer;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;

@@ -3,6 +3,10 @@ package io.windlass.features.wallet.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
 import java.util.Random;

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordTable;
@@ -12,7 +12,8 @@ import io.windlass.kernel.record.RecordTable;
  * @param hasReserved whether one of these stripes has money held or incoming
  */
 public record Closing(Id128 name, int waiting, long posted, boolean hasReserved) {
-    static final RecordTable<Id128, Closing> ROWS = RecordTable.of("closing-accounts", Id128.class, Closing.class);
+    public static final RecordTable<Id128, Closing> ROWS =
+            RecordTable.of("closing-accounts", Id128.class, Closing.class);
 
     public Closing plus(Balances stripe) {
         return new Closing(

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.money;
 
 import io.windlass.base.wire.Decimals;
 import io.windlass.kernel.table.RowType;
@@ -21,7 +21,7 @@ import java.math.BigInteger;
  */
 public record Currency(int number, long packedCode, int numeric, int scale, long change, long nameReference) {
     public static final RowType<Currency> ROWS = new Layout();
-    static final int SCALE = 2;
+    public static final int SCALE = 2;
     private static final int BASE = 37;
     private static final String DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
@@ -39,7 +39,7 @@ public record Currency(int number, long packedCode, int numeric, int scale, long
     }
 
     /** The scale in the word at {@link #SCALE}. */
-    static int scale(long word) {
+    public static int scale(long word) {
         return (int) word & 0xFF;
     }
 

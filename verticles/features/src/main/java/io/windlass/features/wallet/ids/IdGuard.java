@@ -1,7 +1,10 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.ids;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.ledger.Looks.Watched;
+import io.windlass.features.wallet.ids.Looks.Watched;
+import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.money;
 
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
@@ -7,8 +7,8 @@ import io.windlass.kernel.field.Read;
 /** Amounts as clients write them: decimal text, never a JSON number, never rounded. */
 public final class Amounts {
     public static final String UNKNOWN_CURRENCY = "unknown-currency";
-    static final String NOT_STRING = "amount-not-string";
-    static final String FORMAT = "amount-format";
+    public static final String NOT_STRING = "amount-not-string";
+    public static final String FORMAT = "amount-format";
     public static final String SCALE = "amount-scale";
     public static final String NOT_POSITIVE = "amount-not-positive";
     public static final String OUT_OF_RANGE = "amount-out-of-range";

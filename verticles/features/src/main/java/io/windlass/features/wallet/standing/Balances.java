@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 /**
  * The changing fields of an account.
@@ -24,7 +24,7 @@ public record Balances(AccountState state, long overdraftLimit, long posted, lon
         return available(posted, held, overdraftLimit);
     }
 
-    static long available(long posted, long held, long overdraftLimit) {
+    public static long available(long posted, long held, long overdraftLimit) {
         return posted - held + overdraftLimit;
     }
 
@@ -38,11 +38,11 @@ public record Balances(AccountState state, long overdraftLimit, long posted, lon
     }
 
     /** Whether debiting {@code amount} would underflow. */
-    static boolean underflows(long posted, long held, long amount) {
+    public static boolean underflows(long posted, long held, long amount) {
         return posted - held < -Long.MAX_VALUE + amount;
     }
 
-    static boolean overflows(long posted, long overdraftLimit, long incoming, long amount) {
+    public static boolean overflows(long posted, long overdraftLimit, long incoming, long amount) {
         return posted + overdraftLimit + incoming > Long.MAX_VALUE - amount;
     }
 
@@ -54,7 +54,7 @@ public record Balances(AccountState state, long overdraftLimit, long posted, lon
         return new Balances(state, newLimit, posted, held, incoming, version + 1);
     }
 
-    Balances nextPosted(long newPosted) {
+    public Balances nextPosted(long newPosted) {
         return new Balances(state, overdraftLimit, newPosted, held, incoming, version + 1);
     }
 }

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
@@ -30,6 +30,11 @@ public enum AccountState implements StoredCode {
     @Override
     public int code() {
         return code;
+    }
+
+    @Override
+    public String word() {
+        return name();
     }
 
     public boolean isClosed() {

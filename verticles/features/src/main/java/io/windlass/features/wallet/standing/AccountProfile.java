@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.table.RowType;
@@ -27,7 +27,7 @@ public record AccountProfile(
         long metadataReference,
         long bodyHash) {
 
-    static long handle(int slot, long number) {
+    public static long handle(int slot, long number) {
         return (long) slot << RowType.NUMBER_BITS | number;
     }
 }

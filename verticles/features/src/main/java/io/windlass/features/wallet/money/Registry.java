@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.money;
 
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
@@ -10,9 +10,9 @@ import io.windlass.kernel.table.RowType;
  * @param number of the newest change; adopting an edition is a change as well
  */
 public record Registry(int edition, long number) {
-    static final RowType<Registry> ROWS = new Layout();
-    static final Registry EMPTY = new Registry(0, 0);
-    static final Key KEY = Key.of(1);
+    public static final RowType<Registry> ROWS = new Layout();
+    public static final Registry EMPTY = new Registry(0, 0);
+    public static final Key KEY = Key.of(1);
 
     private static final class Layout implements RowType<Registry> {
         @Override

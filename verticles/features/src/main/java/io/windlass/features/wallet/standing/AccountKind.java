@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;

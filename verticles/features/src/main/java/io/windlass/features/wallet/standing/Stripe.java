@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Route;
@@ -19,14 +19,14 @@ import java.util.stream.IntStream;
  * @param revision counts the messages of the home stripe that this one has applied
  */
 public record Stripe(Id128 name, long homeHandle, int first, int partitions, long revision) {
-    static final RecordTable<Id128, Stripe> ROWS = RecordTable.of("stripes", Id128.class, Stripe.class);
+    public static final RecordTable<Id128, Stripe> ROWS = RecordTable.of("stripes", Id128.class, Stripe.class);
 
     public Stripe next() {
         return new Stripe(name, homeHandle, first, partitions, revision + 1);
     }
 
     /** The number of the home stripe's partition. */
-    int home() {
+    public int home() {
         return first + Slots.partitionIndex((int) (homeHandle >>> RowType.NUMBER_BITS), partitions);
     }
 

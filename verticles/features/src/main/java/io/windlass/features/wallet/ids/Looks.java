@@ -1,6 +1,9 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.ids;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;

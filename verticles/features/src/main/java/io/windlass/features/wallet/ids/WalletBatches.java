@@ -1,5 +1,6 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.ids;
 
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;

@@ -1,0 +1,2 @@
+/** Currencies, and amounts as clients write them. */
+package io.windlass.features.wallet.money;
