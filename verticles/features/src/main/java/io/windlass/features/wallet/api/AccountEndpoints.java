@@ -85,6 +85,21 @@ final class AccountEndpoints {
                     List.of(WalletFields.LIMIT),
                     (request, target) -> new AccountCommand.SetLimit(target, request.get(WalletFields.LIMIT))));
 
+    static final Endpoint<Wallets> SET_METADATA = new Endpoint<>(
+            135,
+            Endpoint.Method.POST,
+            PATH + "/metadata",
+            Endpoint.Scope.WRITE,
+            "Replaces the metadata of an account",
+            List.of(
+                    WalletFields.ACCOUNT_ID,
+                    WalletFields.NEW_METADATA,
+                    WalletFields.IF_VERSION,
+                    Preconditions.IF_MATCH),
+            Optional.empty(),
+            change((request, target) ->
+                    new AccountCommand.SetMetadata(target, request.get(WalletFields.NEW_METADATA))));
+
     private AccountEndpoints() {}
 
     /** Renders the response body for an existing account. */
@@ -149,14 +164,13 @@ final class AccountEndpoints {
         fields.addAll(own);
         fields.add(WalletFields.IF_VERSION);
         return WalletEndpoints.operate(
-                number,
-                Endpoint.Method.POST,
-                PATH + path,
-                summary,
-                Preconditions.withIfMatch(fields),
-                new Verb.Run<>(
-                        WalletResults.ACCOUNT,
-                        request -> Read.good(StripedChange.of(request, target -> action.of(request, target)))));
+                number, Endpoint.Method.POST, PATH + path, summary, Preconditions.withIfMatch(fields), change(action));
+    }
+
+    private static Verb.Run<Wallets> change(Action action) {
+        return new Verb.Run<>(
+                WalletResults.ACCOUNT,
+                request -> Read.good(StripedChange.of(request, target -> action.of(request, target))));
     }
 
     private static AccountCommand freeze(Request request, AccountCommand.Target target) {

@@ -19,8 +19,8 @@ final class HistoryResults {
     static final Result ACCOUNTS = Result.of(Member.of("accounts", Shapes.list(WalletResults.ACCOUNT)), NEXT);
 
     private static final Result ROW = Result.of(
-            Member.of("position", Shapes.position()),
-            Member.of("time", Shapes.time()),
+            WalletResults.POSITION,
+            WalletResults.TIME,
             Member.of("type", Shapes.text("^[A-Za-z]+$", "Transferred")),
             Member.of("transaction_id", Shapes.text("t-1")).orNull(),
             Member.of("counterparty", Shapes.text("bank")).orNull(),
@@ -62,8 +62,8 @@ final class HistoryResults {
                             "events",
                             Shapes.list(Result.of(
                                     CUT,
-                                    Member.of("position", Shapes.position()),
-                                    Member.of("time", Shapes.time()),
+                                    WalletResults.POSITION,
+                                    WalletResults.TIME,
                                     Member.of("type", Shapes.text("^[A-Za-z.]+$", "transfer.succeeded")),
                                     Member.of("data", Shapes.members("{}"))))),
                     CUT,
@@ -77,9 +77,8 @@ final class HistoryResults {
             List.of(
                     Member.of(
                             "entries",
-                            Shapes.list(Result.of(
-                                    Member.of("position", Shapes.position()),
-                                    Member.of("text", Shapes.text("2026-11-22"))))),
+                            Shapes.list(
+                                    Result.of(WalletResults.POSITION, Member.of("text", Shapes.text("2026-11-22"))))),
                     CUT,
                     NEXT_CUTS),
             "text/plain");

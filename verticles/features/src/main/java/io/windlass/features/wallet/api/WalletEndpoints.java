@@ -16,7 +16,7 @@ public final class WalletEndpoints {
                     EventEndpoints.ALL,
                     TransferEndpoints.ALL,
                     HoldEndpoints.ALL,
-                    List.of(MetadataEndpoint.ONLY, GroupEndpoint.ONLY),
+                    List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY),
                     CurrencyEndpoints.ALL)
             .flatMap(List::stream)
             .toList();

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 /** The bodies of the wallet's answers, each declared once. */
 final class WalletResults {
     private static final Member CODE = Member.of("currency", new Result.Value(WalletFields.CODE.type(), "USD"));
-    private static final Member POSITION = Member.of("position", Shapes.position());
-    private static final Member TIME = Member.of("time", Shapes.time());
+    private static final Member AMOUNT = amount("amount", "25.00");
+    static final Member POSITION = Member.of("position", Shapes.position());
+    static final Member TIME = Member.of("time", Shapes.time());
 
     static final Result ACCOUNT = RecordEndpoint.result(AccountDocument.Shown.class);
     static final Result BALANCE = RecordEndpoint.result(Described.Balance.class);
@@ -60,7 +61,7 @@ final class WalletResults {
                     Member.of("status", Shapes.words(List.of("SUCCEEDED", "REJECTED"))),
                     Member.of(WalletFields.FROM),
                     Member.of(WalletFields.TO),
-                    amount("amount", "25.00"),
+                    AMOUNT,
                     CODE,
                     LEG),
             NOTE,
@@ -72,7 +73,7 @@ final class WalletResults {
                     Member.of("status", Shapes.words(List.of("SUCCEEDED", "REJECTED", "PENDING"))),
                     Member.of(WalletFields.FROM),
                     Member.of(WalletFields.TO),
-                    amount("amount", "25.00"),
+                    AMOUNT,
                     CODE,
                     POSITION,
                     TIME,
@@ -90,7 +91,7 @@ final class WalletResults {
                                             LEG,
                                             Member.of(WalletFields.FROM),
                                             Member.of(WalletFields.TO),
-                                            amount("amount", "25.00"),
+                                            AMOUNT,
                                             CODE,
                                             amount("reversed", "0.00"))))
                             .sometimes()));

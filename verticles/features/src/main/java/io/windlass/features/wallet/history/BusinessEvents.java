@@ -115,10 +115,7 @@ public final class BusinessEvents {
                 out -> {
                     out.text("transaction_id", transfer.id().words());
                     out.text("status", why.isEmpty() ? "SUCCEEDED" : "REJECTED");
-                    out.text("from_account", transfer.from().text());
-                    out.text("to_account", transfer.to().text());
-                    out.text("amount", money.format(transfer.amount()));
-                    out.text("currency", money.code());
+                    WalletDocuments.payment(out, transfer, money);
                     out.number("leg", leg);
                     WalletDocuments.note(out, transfer.note());
                     why.ifPresent(one -> out.text("code", one.code()));

@@ -98,10 +98,7 @@ public record Transaction(
         private Document document() {
             return out -> {
                 out.number("leg", leg);
-                out.text("from_account", transfer.from().text());
-                out.text("to_account", transfer.to().text());
-                out.text("amount", money.format(transfer.amount()));
-                out.text("currency", money.code());
+                WalletDocuments.payment(out, transfer, money);
                 out.text("reversed", money.format(reversal.amount()));
             };
         }

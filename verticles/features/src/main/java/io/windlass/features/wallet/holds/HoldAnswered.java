@@ -50,7 +50,7 @@ record HoldAnswered(HearBranch cause, HoldAcross wanted, List<Posting> postings,
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
         Holds.of(state).endTried(wanted.id());
-        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        post(state, moment);
         if (denial().isEmpty()) {
             Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
         }

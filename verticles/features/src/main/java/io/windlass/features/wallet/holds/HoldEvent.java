@@ -40,12 +40,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         return Optional.empty();
     }
 
-    /** A refusal touches no account. */
-    @Override
-    default List<Posting> postings() {
-        return List.of();
-    }
-
     /** Renders the hold as of this event. */
     Document document(Wallets state, Moment moment);
 
@@ -64,7 +58,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
             state.decide(cause.order().decided(moment));
         }
@@ -138,7 +132,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
             List<Share> credit = cause.note().hasDetails()
                     ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))

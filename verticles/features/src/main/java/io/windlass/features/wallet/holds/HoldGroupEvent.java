@@ -43,11 +43,6 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
         return out -> out.text("transaction_id", group().id().words());
     }
 
-    @Override
-    default List<Posting> postings() {
-        return List.of();
-    }
-
     private static Answer refusal(HoldGroup group, FailedLeg failure, Wallets state, Moment moment) {
         Document instance = out -> {
             group.instance().write(out);

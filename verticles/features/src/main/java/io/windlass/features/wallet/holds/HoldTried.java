@@ -38,7 +38,7 @@ record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postin
             state.decide(order.decided(moment));
             return;
         }
-        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        post(state, moment);
         Holds.of(state).keep(new TriedHold(cause.id(), moment.sequence(), moment.timeNanos(), cause));
         Share share = Share.taken(0, order, Leg.HERE);
         state.channels()

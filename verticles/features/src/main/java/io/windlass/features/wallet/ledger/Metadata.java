@@ -1,10 +1,10 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,7 +32,9 @@ public record Metadata(SortedMap<String, String> texts) implements Document {
     }
 
     @Override
-public void write(DocumentWriter out) { Answer.texts(texts).write(out); }
+    public void write(DocumentWriter out) {
+        Answer.texts(texts).write(out);
+    }
 
     public void write(Sink sink) {
         sink.u8(texts.size());

@@ -20,7 +20,7 @@ public record Phases(String protocol, List<Row> rows) {
     private static final String LOCAL = "local";
     public static final String REFUSED = "REFUSED";
 
-    private static final String WORD = "^[A-Za-z-]+$";
+    static final String WORD = "^[A-Za-z-]+$";
 
     /** A step on one side of the transfer. A pending one has no position and no time. */
     public record Row(

@@ -81,16 +81,21 @@ public final class WalletDocuments {
         return out -> {
             out.text("transaction_id", transfer.id().words());
             out.text("status", status);
-            out.text("from_account", transfer.from().text());
-            out.text("to_account", transfer.to().text());
-            out.text("amount", money.format(transfer.amount()));
-            out.text("currency", money.code());
+            payment(out, transfer, money);
             moment(out, moment);
             out.text("reversed", money.format(reversal.amount()));
             out.list("reversals", reversals);
             note(out, note);
             rest.write(out);
         };
+    }
+
+    /** Writes the accounts and the amount of a transfer. */
+    public static void payment(DocumentWriter out, Transfer transfer, Currency money) {
+        out.text("from_account", transfer.from().text());
+        out.text("to_account", transfer.to().text());
+        out.text("amount", money.format(transfer.amount()));
+        out.text("currency", money.code());
     }
 
     /** Writes the members of a note. */

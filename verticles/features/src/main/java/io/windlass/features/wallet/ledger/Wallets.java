@@ -164,9 +164,7 @@ public abstract class Wallets implements ChannelState {
         return accounts.count();
     }
 
-    /**
-     * Returns account {@code number}, from 1 to {@link #accountCount}. Reads committed rows only.
-     */
+    /** Returns account {@code number}, from 1 to {@link #accountCount}. Reads committed rows only. */
     public WalletAccount numbered(long number) {
         return account(accounts.wordAt((int) number - 1, AccountRow.HANDLE));
     }
@@ -255,10 +253,7 @@ public abstract class Wallets implements ChannelState {
         return ids.find(Key.of(source, id));
     }
 
-    /**
-     * The sequence of the outcome of an id, or of the beginning of its open request; 0 if it is
-     * new.
-     */
+    /** The sequence of the outcome of an id, or of the beginning of its open request; 0 if it is new. */
     public long sequenceOf(Id128 source, Id128 id) {
         long begun = begun(source, id);
         return begun != 0 ? begun : decided(source, id).map(DecidedId::sequence).orElse(0L);
@@ -302,7 +297,7 @@ public abstract class Wallets implements ChannelState {
 
     /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */
     public List<Currency> allCurrencies() {
-        Currency[] all = new Currency[(int) currencies.count()];
+        Currency[] all = new Currency[currencyCount()];
         for (int number = 1; number <= all.length; number++) {
             all[number - 1] = currency(number);
         }

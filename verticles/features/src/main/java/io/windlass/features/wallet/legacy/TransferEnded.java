@@ -1,7 +1,5 @@
 package io.windlass.features.wallet.legacy;
 
-import io.windlass.base.wire.Sink;
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Phases;
@@ -38,13 +36,6 @@ import java.util.function.Consumer;
 public record TransferEnded(
         EndTransfer cause, Transfer transfer, int partition, long begun, long begunNanos, Touched from)
         implements TransferEvent, EndingEvent<Wallets> {
-    @Override
-    public void write(Sink sink) {
-        cause.write(sink);
-        transfer.write(sink);
-        sink.u32(partition).u64(begun).u64(begunNanos);
-        from.write(sink);
-    }
 
     @Override
     public void evolve(Wallets state, Moment moment) {
@@ -106,15 +97,5 @@ public record TransferEnded(
     @Override
     public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
         counter.accept(hasMoved() ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED);
-    }
-
-    static TransferEnded read(Source source) {
-        return new TransferEnded(
-                EndTransfer.read(source),
-                Transfer.read(source),
-                source.u32(),
-                source.u64(),
-                source.u64(),
-                Touched.read(source));
     }
 }

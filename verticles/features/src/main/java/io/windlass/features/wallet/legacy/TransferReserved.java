@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Sink;
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
@@ -35,12 +34,6 @@ public record TransferReserved(TransferAcross cause, Touched from) implements Tr
         AccountView source = state.debited();
         long held = source.held() + cause.transfer().amount();
         return new TransferReserved(cause, Touched.of(state, source, source.posted(), held));
-    }
-
-    @Override
-    public void write(Sink sink) {
-        cause.write(sink);
-        from.write(sink);
     }
 
     @Override
@@ -83,9 +76,5 @@ public record TransferReserved(TransferAcross cause, Touched from) implements Tr
     @Override
     public Phases phases(Moment moment) {
         return SagaPhases.begun(moment, cause.partition());
-    }
-
-    static TransferReserved read(Source source) {
-        return new TransferReserved(TransferAcross.read(source), Touched.read(source));
     }
 }

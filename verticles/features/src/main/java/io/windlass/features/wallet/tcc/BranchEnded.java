@@ -36,7 +36,7 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
     public void evolve(Wallets state, Moment moment) {
         int coordinator = ChannelAddress.partition(cause.arrival().from());
         state.channels().receive(cause.arrival());
-        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        post(state, moment);
         if (shares.isEmpty()) {
             TccGroups.of(state).keep(new Branch(cause.id(), shares, true));
             return;

@@ -24,7 +24,7 @@ public record BranchTried(TryBranch cause, Optional<FailedLeg> failure, List<Pos
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
-        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        post(state, moment);
         if (failure.isEmpty()) {
             Share.reverse(state, cause.shares(), false);
             TccGroups.of(state).keep(new Branch(cause.id(), cause.shares(), false));

@@ -38,6 +38,11 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         return group().first();
     }
 
+    @Override
+    default Command<Wallets> cause(Wallets state) {
+        return group();
+    }
+
     private static Answer refusal(GroupTransfer group, FailedLeg failure, Wallets state, Moment moment) {
         Transfer leg = group.legs().get(failure.leg()).transfer();
         return group.isSingle()
@@ -72,18 +77,13 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             group.reverse(state, false);
-            postings.forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             state.decide(group.first().decided(moment));
         }
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
             return done(group.id(), moment);
-        }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return group;
         }
 
         @Override
@@ -115,11 +115,6 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         }
 
         @Override
-        public Command<Wallets> cause(Wallets state) {
-            return group;
-        }
-
-        @Override
         public Document document(Wallets state, Moment moment) {
             return WalletDocuments.refused(group.first(), failure.denial().why(), state, moment);
         }
@@ -127,11 +122,6 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public Phases phases(Moment moment) {
             return TccPhases.tried(moment, Optional.of(failure.denial().why()), group.others());
-        }
-
-        @Override
-        public List<Posting> postings() {
-            return List.of();
         }
     }
 
@@ -144,7 +134,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
     record GroupBegun(GroupTransfer group, List<Posting> postings) implements GroupEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
-            postings.forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             group.reverse(state, false);
             OpenGroup open = OpenGroup.of(group, moment);
             TccGroups.of(state).keep(open);
@@ -161,11 +151,6 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public Answer answer(Wallets state, Moment moment) {
             return new Answer.Accepted(Answer.Success.PENDING, new Begun(group.id(), moment));
-        }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return group;
         }
 
         @Override
@@ -196,7 +181,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             state.channels().receive(cause.arrival());
-            postings.forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             TccGroups.of(state).end(open.id());
             if (!hasMoved()) {
                 group().reverse(state, true);

@@ -29,7 +29,7 @@ public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> share
             TccGroups.of(state).keep(group);
             return;
         }
-        postings.forEach(posting -> state.post(posting, moment.sequence()));
+        post(state, moment);
         // The first share is that of the first payer.
         long balance = postings.get(0).posted();
         OpenGroup decided = group.confirmed(balance, moment);
