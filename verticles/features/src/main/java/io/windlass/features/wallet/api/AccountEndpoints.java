@@ -4,10 +4,7 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.StripedAccount;
-import io.windlass.features.wallet.ledger.AccountKind;
-import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletAccount;
@@ -15,6 +12,9 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Amounts;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Access;
@@ -85,6 +85,21 @@ final class AccountEndpoints {
                     List.of(WalletFields.LIMIT),
                     (request, target) -> new AccountCommand.SetLimit(target, request.get(WalletFields.LIMIT))));
 
+    static final Endpoint<Wallets> SET_METADATA = new Endpoint<>(
+            135,
+            Endpoint.Method.POST,
+            PATH + "/metadata",
+            Endpoint.Scope.WRITE,
+            "Replaces the metadata of an account",
+            List.of(
+                    WalletFields.ACCOUNT_ID,
+                    WalletFields.NEW_METADATA,
+                    WalletFields.IF_VERSION,
+                    Preconditions.IF_MATCH),
+            Optional.empty(),
+            change((request, target) ->
+                    new AccountCommand.SetMetadata(target, request.get(WalletFields.NEW_METADATA))));
+
     private AccountEndpoints() {}
 
     /** Renders the response body for an existing account. */
@@ -149,16 +164,13 @@ final class AccountEndpoints {
         fields.addAll(own);
         fields.add(WalletFields.IF_VERSION);
         return WalletEndpoints.operate(
-                number,
-                Endpoint.Method.POST,
-                PATH + path,
-                summary,
-                Preconditions.withIfMatch(fields),
-                new Verb.Run<>(WalletResults.ACCOUNT, request -> plan(request, action)));
+                number, Endpoint.Method.POST, PATH + path, summary, Preconditions.withIfMatch(fields), change(action));
     }
 
-    private static Read<Plan<Wallets>> plan(Request request, Action action) {
-        return Read.good(StripedChange.of(request, target -> action.of(request, target)));
+    private static Verb.Run<Wallets> change(Action action) {
+        return new Verb.Run<>(
+                WalletResults.ACCOUNT,
+                request -> Read.good(StripedChange.of(request, target -> action.of(request, target))));
     }
 
     private static AccountCommand freeze(Request request, AccountCommand.Target target) {

@@ -11,7 +11,6 @@ import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.holds.OpenHoldGroup;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.NotedRefused;
 import io.windlass.features.wallet.ledger.Reversal;
@@ -22,6 +21,7 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.TransferEnded;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.saga.ReserveRefused;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
@@ -98,10 +98,7 @@ public record Transaction(
         private Document document() {
             return out -> {
                 out.number("leg", leg);
-                out.text("from_account", transfer.from().text());
-                out.text("to_account", transfer.to().text());
-                out.text("amount", money.format(transfer.amount()));
-                out.text("currency", money.code());
+                WalletDocuments.payment(out, transfer, money);
                 out.text("reversed", money.format(reversal.amount()));
             };
         }

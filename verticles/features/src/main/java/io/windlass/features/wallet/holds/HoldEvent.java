@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
@@ -10,6 +9,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Answer;
@@ -58,7 +58,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
             state.decide(cause.order().decided(moment));
         }
@@ -110,11 +110,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
             Hold hold = Hold.of(cause.order(), cause.seconds(), moment);
             return HoldDocument.refused(hold, denial.why(), state, moment);
         }
-
-        @Override
-        public List<Posting> postings() {
-            return List.of();
-        }
     }
 
     /**
@@ -137,7 +132,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            postings().forEach(posting -> state.post(posting, moment.sequence()));
+            post(state, moment);
             Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
             List<Share> credit = cause.note().hasDetails()
                     ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))
@@ -200,11 +195,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public Document document(Wallets state, Moment moment) {
             return out -> {};
-        }
-
-        @Override
-        public List<Posting> postings() {
-            return List.of();
         }
     }
 

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param texts by name; never changed after construction
  */
-public record Metadata(SortedMap<String, String> texts) {
+public record Metadata(SortedMap<String, String> texts) implements Document {
     /** The size to reserve for a command with metadata. */
     public static final int COMMAND_BYTES = 8_192;
 
@@ -30,8 +31,9 @@ public record Metadata(SortedMap<String, String> texts) {
         return texts.isEmpty();
     }
 
-    public Document document() {
-        return Answer.texts(texts);
+    @Override
+    public void write(DocumentWriter out) {
+        Answer.texts(texts).write(out);
     }
 
     public void write(Sink sink) {
