@@ -93,7 +93,7 @@ public record EndpointCall<S>(
         if (reader.cursor().isEmpty() || !request.writes(Pages.FORMAT)) {
             return onReply;
         }
-        var origin = (EndpointOrigin) ((ParsedRequest) request).origin().orElseThrow();
+        var origin = (RawRequest) ((ParsedRequest) request).origin().orElseThrow();
         return reply -> onReply.accept(reader.cursor().orElseThrow().complete(reply, origin.raws()));
     }
 

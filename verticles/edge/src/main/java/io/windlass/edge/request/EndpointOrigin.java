@@ -1,41 +1,28 @@
 package io.windlass.edge.request;
 
-import io.windlass.edge.cluster.relay.Origin;
-import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.partition.Published;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Optional;
 import java.util.List;
-
-/**
- * A request to an endpoint before its fields were converted.
- *
- * @param raws the values in the order of the endpoint's fields, with null for absent ones
- */
+import java.util.Arrays;
+import java.util.ArrayList;
+import io.windlass.kernel.partition.Published;
+import io.windlass.kernel.partition.Freshness;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.edge.cluster.relay.Origin;
+import io.windlass.edge.cluster.codec.Format3Fields;
+/** A {@link RawRequest} as 0.3.0 relays it: without the names of its fields. */
 record EndpointOrigin(Endpoint<?> endpoint, Principal caller, List<Object> raws) implements Origin {
-    /** The list of seasons has no cursor in format 3, so an absent one is left out between nodes. */
-    private static final int SEASONS = 210;
-
-    private static final int SEASONS_CURSOR_INDEX = 2;
-
-    static Origin of(Endpoint<?> endpoint, Principal caller, Object[] raws) {
-        List<Object> sent = Arrays.asList(raws.clone());
-        if (endpoint.number() == SEASONS && raws[SEASONS_CURSOR_INDEX] == null) {
-            sent = new ArrayList<>(sent);
-            sent.remove(SEASONS_CURSOR_INDEX);
-        }
-        return new EndpointOrigin(endpoint, caller, sent);
+    /** The released fields of the endpoint, then those that every read has. */
+    static List<String> names(Endpoint<?> endpoint) {
+        List<String> names = new ArrayList<>(Format3Fields.of(endpoint));
+        Freshness.fields(endpoint).stream().skip(endpoint.fields().size()).forEach(field -> names.add(field.name()));
+        return names;
     }
 
     @Override
     public Read<Call> read(Published published) {
-        RequestReader reader = new RequestReader(endpoint, published);
-        List<Object> values = new ArrayList<>(raws);
-        if (endpoint.number() == SEASONS && values.size() < reader.fieldCount()) {
-            values.add(SEASONS_CURSOR_INDEX, null);
-        }
-        return reader.relayed(caller, values.toArray()).then(request -> Read.good(new Call(endpoint.verb(), request)));
+        return new RawRequest(endpoint, caller, names(endpoint), raws).read(published);
     }
 }

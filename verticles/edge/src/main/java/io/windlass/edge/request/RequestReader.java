@@ -1,5 +1,6 @@
 package io.windlass.edge.request;
 
+import java.util.Arrays;
 import io.windlass.base.check.Invariant;
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.json.JsonReader;
@@ -34,7 +35,8 @@ public final class RequestReader {
 
     private final Endpoint<?> endpoint;
     private final Field<?>[] fields;
-    private final BodyFields body;
+    private final List<String> names;
+private final BodyFields body;
     private final BodyFields all;
     private final int[] pathIndexes;
     private final int idIndex;
@@ -55,7 +57,8 @@ public final class RequestReader {
         List<Field<?>> declared = Freshness.fields(endpoint);
         this.endpoint = endpoint;
         this.fields = declared.toArray(new Field<?>[0]);
-        this.body = BodyFields.ofBody(declared);
+        this.names = declared.stream().map(Field::name).toList();
+this.body = BodyFields.ofBody(declared);
         this.all = BodyFields.ofAll(declared);
         this.pathIndexes = pathIndexes(endpoint, path);
         this.seenIndex = declared.indexOf(Freshness.SEEN);
@@ -71,7 +74,9 @@ public final class RequestReader {
         return cursor;
     }
 
-    /** The number of fields of a request. */
+    List<String> names() { return names; }
+
+/** The number of fields of a request. */
     int fieldCount() {
         return fields.length;
     }
@@ -256,7 +261,7 @@ public final class RequestReader {
                 key,
                 endpoint.verb() instanceof Verb.Submit<?>
                         ? Optional.empty()
-                        : Optional.of(EndpointOrigin.of(endpoint, caller, raws)));
+                        : Optional.of(new RawRequest(endpoint, caller, names, Arrays.asList(raws.clone()))));
     }
 
     /** Converts the raw values that another node has received. */

@@ -38,11 +38,11 @@ final class NodeParts {
             return Optional.of("feature " + feature.name());
         }
         if (value instanceof Endpoint<?> endpoint) {
-            // Raw values are relayed by position.
+            
             return Optional.of("endpoint "
                     + endpoint.number()
                     + " "
-                    + endpoint.fields().stream().map(Field::name).toList().hashCode());
+                    + Format3Fields.of(endpoint).hashCode());
         }
         if (value instanceof Page<?> page) {
             return Optional.of(page.method() + " " + page.path());

@@ -6,7 +6,6 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -63,7 +62,7 @@ final class PlanRun<S> {
     /** An action goes through the mailbox, so that a long plan does not deepen the stack. */
     private void resume(Plan.Pending<S, Answer> step, Answer answer) {
         onReply.attempt(() -> {
-            Step<S, Answer> next = step.next().apply(answer);
+            Plan.Step<S, Answer> next = step.next().apply(answer);
             if (next instanceof Plan.Pending) {
                 home.put(() -> onReply.attempt(() -> run(next)));
             } else {
@@ -72,7 +71,7 @@ final class PlanRun<S> {
         });
     }
 
-    private void run(Step<S, Answer> next) {
+    private void run(Plan.Step<S, Answer> next) {
         if (!(next instanceof Plan.Pending<S, Answer> step)) {
             Answer answer = next.answer();
             onReply.accept(routed.filter(reply -> reply.answer().equals(answer))
