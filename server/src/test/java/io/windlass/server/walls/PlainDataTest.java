@@ -18,6 +18,7 @@ import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -135,6 +136,25 @@ class PlainDataTest {
                 1, of.apply(line.replace("low\thigh", "high\tlow")).breaks(1).size());
         assertEquals(1, of.apply(line.replace("Pair\t", "Pair\t0")).breaks(1).size());
         assertEquals(1, of.apply(line.replace("Pair", "Gone")).breaks(1).size());
+    }
+
+    @Test
+    void aReleasedRecordGainsComponentsOnlyAtItsEndAndForTheNextFormat() {
+        record Released(long id) {}
+        record Grown(long id, @Since(4) String note) {}
+        record Unmarked(long id, @Since(4) String note, int size) {}
+        record Backdated(long id, @Since(3) String note) {}
+        record Inserted(@Since(4) String note, long id) {}
+        record Withheld(@Since(4) long id) {}
+        String name = Released.class.getName();
+        String line = new RelayedRegistry(List.of("1\t" + name), Stream.of(Released.class))
+                .text()
+                .get(0);
+
+        for (Class<?> type : List.of(Grown.class, Unmarked.class, Backdated.class, Inserted.class, Withheld.class)) {
+            var registry = new RelayedRegistry(List.of(line.replace(name, type.getName())), Stream.of(type));
+            assertEquals(type == Grown.class, registry.breaks(1).isEmpty(), type.getName());
+        }
     }
 
     /** A peer can have any numbered record constructed. */

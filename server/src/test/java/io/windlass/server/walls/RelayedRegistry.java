@@ -1,5 +1,7 @@
 package io.windlass.server.walls;
 
+import io.windlass.kernel.record.Kinds;
+import io.windlass.kernel.record.Since;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -14,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * The lines of {@code relayed-types.tsv}: number, name, a hash of the types of the components, and their names. The
- * hash has the numbers of our types, so no move or rename changes it.
+ * hash has the numbers of our types, so no move or rename changes it. A line leaves out the components that were
+ * appended for the next format.
  */
 final class RelayedRegistry {
     static final Path FILE =
@@ -22,6 +25,8 @@ final class RelayedRegistry {
 
     /** Stands in place of the name of a type that no node sends any more, and keeps its number taken. */
     private static final String RETIRED = "-";
+
+    private static final int NEXT_FORMAT = 4;
 
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.windlass\\.[\\w.$]+");
 
@@ -97,7 +102,10 @@ final class RelayedRegistry {
             } else if (!line.name.equals(RETIRED) && !code.containsKey(line.name)) {
                 breaks.add(line.name + " is gone: write its new name, or - if no supported release sends it");
             } else if (line.number <= lastReleased && !line.admits(current(line))) {
-                breaks.add(line.name + " is released with other components: keep it, and add a new record");
+                breaks.add(line.name + " is released with other components: keep them, and append with @Since("
+                        + NEXT_FORMAT + ")");
+            } else if (!added(line).allMatch(one -> since(one) == NEXT_FORMAT && Kinds.absent(one) != null)) {
+                breaks.add(line.name + " must have its added components last, each with @Since(" + NEXT_FORMAT + ")");
             }
         }
         return breaks;
@@ -113,7 +121,9 @@ final class RelayedRegistry {
         if (type == null || type.isEnum()) {
             return line;
         }
-        List<RecordComponent> components = List.of(type.getRecordComponents());
+        List<RecordComponent> components = Stream.of(type.getRecordComponents())
+                .takeWhile(one -> since(one) < NEXT_FORMAT)
+                .toList();
         List<String> types = components.stream()
                 .map(one -> OWN_TYPE.matcher(one.getGenericType().getTypeName())
                         .replaceAll(own -> "" + number(own.group()).orElse(0)))
@@ -123,6 +133,18 @@ final class RelayedRegistry {
                 line.name,
                 Integer.toHexString(types.hashCode()),
                 components.stream().map(RecordComponent::getName).toList());
+    }
+
+    private Stream<RecordComponent> added(Line line) {
+        return Stream.ofNullable(code.get(line.name))
+                .filter(Class::isRecord)
+                .flatMap(type -> Stream.of(type.getRecordComponents()))
+                .dropWhile(one -> since(one) < NEXT_FORMAT);
+    }
+
+    private static int since(RecordComponent component) {
+        Since since = component.getAnnotation(Since.class);
+        return since == null ? 1 : since.value();
     }
 
     /** An enum has the number of its first listed constant. */

@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -16,7 +17,7 @@ import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /** The kinds of value that components can have. */
-final class Kinds {
+public final class Kinds {
     private static final int BYTE = 8;
     private static final int SHORT = 16;
     private static final int HALF = 32;
@@ -28,6 +29,16 @@ final class Kinds {
             HALF, LocalDate.EPOCH, LocalDate::toEpochDay, bits -> LocalDate.ofEpochDay(bits << HALF >> HALF));
 
     private Kinds() {}
+
+    /** The value of a component with {@link Since} in a record that is older than it. */
+    public static Object absent(RecordComponent added) {
+        if (added.getType() == Optional.class) {
+            return Optional.empty();
+        }
+        return added.getType() == List.class
+                ? List.of()
+                : of(added.getGenericType(), added.getName()).nothing();
+    }
 
     /** The kind of a Java type; {@code where} names the component in error messages. */
     static Kind of(Type type, String where) {

@@ -11,10 +11,12 @@ import java.lang.annotation.Target;
  *
  * <p>A row whose added components have these values keeps its old bytes and digest, so older nodes can run beside this
  * build. Released events must therefore never be the first to set one.
+ *
+ * <p>A record that is relayed between nodes travels without the component until the cluster writes that format.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Since {
-    /** The version of the message, or for a row the format, that added the component; from 2. */
+    /** The version of the message, or for a row or a relayed record the format, that added the component; from 2. */
     int value();
 }

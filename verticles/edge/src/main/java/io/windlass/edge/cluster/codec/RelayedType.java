@@ -1,23 +1,23 @@
 package io.windlass.edge.cluster.codec;
 
+import io.windlass.kernel.record.Kinds;
+import io.windlass.kernel.record.Since;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * A record class or an enum constant with its number in {@code relayed-types.tsv}. A peer can have nothing else
  * constructed.
  *
- * @param accessors read the components of a record; a constant has none
+ * @param components those of a record; a constant has none
  */
-record RelayedType(int number, List<Method> accessors, Factory factory) {
+record RelayedType(int number, List<RecordComponent> components, Factory factory) {
     private static final NumberedNames REGISTRY = new NumberedNames("relayed-types.tsv");
     private static final Map<Integer, RelayedType> LOADED = new ConcurrentHashMap<>();
 
@@ -48,34 +48,55 @@ record RelayedType(int number, List<Method> accessors, Factory factory) {
                 constant.setAccessible(true);
                 return new RelayedType(number, List.of(), none -> constant.get(null));
             }
-            List<Method> accessors = Stream.of(type.getRecordComponents())
-                    .map(RecordComponent::getAccessor)
-                    .toList();
-            accessors.forEach(accessor -> accessor.setAccessible(true));
-            Constructor<?> constructor = type.getDeclaredConstructor(
-                    accessors.stream().map(Method::getReturnType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return new RelayedType(number, accessors, constructor::newInstance);
+            return ofRecord(number, type);
         } catch (ReflectiveOperationException newerOrRetired) {
             throw new UnknownValueException("the type " + number);
         }
     }
 
-    void write(Object value, ValueOutput out) {
+    static RelayedType ofRecord(int number, Class<?> type) throws NoSuchMethodException {
+        List<RecordComponent> components = List.of(type.getRecordComponents());
+        components.forEach(component -> component.getAccessor().setAccessible(true));
+        Constructor<?> constructor = type.getDeclaredConstructor(
+                components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+        constructor.setAccessible(true);
+        return new RelayedType(number, components, constructor::newInstance);
+    }
+
+    /** The number of components that the nodes of {@code format} know. Later ones are at the end. */
+    int count(int format) {
+        int count = components.size();
+        while (count > 0 && isNewer(components.get(count - 1), format)) {
+            count--;
+        }
+        return count;
+    }
+
+    private static boolean isNewer(RecordComponent component, int format) {
+        Since since = component.getAnnotation(Since.class);
+        return since != null && since.value() > format;
+    }
+
+    /** Writes the first {@code count} components. */
+    void write(Object value, int count, ValueOutput out) {
         try {
-            for (Method accessor : accessors) {
-                out.value(accessor.invoke(value));
+            for (RecordComponent component : components.subList(0, count)) {
+                out.value(component.getAccessor().invoke(value));
             }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    Object read(ValueInput in) {
-        Object[] components = new Object[accessors.size()];
-        Arrays.setAll(components, index -> in.value());
+    /** Reads the first {@code count} components; the others get their defaults. */
+    Object read(int count, ValueInput in) {
+        if (count < count(Format3Names.FORMAT) || count > components.size()) {
+            throw new UnknownValueException("the type " + number);
+        }
+        Object[] values = new Object[components.size()];
+        Arrays.setAll(values, index -> index < count ? in.value() : Kinds.absent(components.get(index)));
         try {
-            return factory.make(components);
+            return factory.make(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

@@ -55,9 +55,11 @@ final class ValueInput {
             case ValueKind.MAP -> entries(new LinkedHashMap<>());
             case ValueKind.ANSWER -> codecs.replies().read(source).answer();
             case ValueKind.DOCUMENT -> RecordedDocument.read(source);
-            case ValueKind.NUMBERED -> RelayedType.numbered(source.u16()).read(this);
-            case Format3Names.CONSTANT, Format3Names.RECORD ->
-                names.read(kind, source).read(this);
+            case ValueKind.NUMBERED -> RelayedType.numbered(source.u16()).read(source.u8(), this);
+            case Format3Names.CONSTANT, Format3Names.RECORD -> {
+                RelayedType type = names.read(kind, source);
+                yield type.read(type.count(Format3Names.FORMAT), this);
+            }
             default -> throw new UnknownValueException("the kind " + kind);
         };
     }

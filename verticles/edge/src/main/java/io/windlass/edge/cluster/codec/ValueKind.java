@@ -5,7 +5,7 @@ package io.windlass.edge.cluster.codec;
  * {@link Format3Names} has two more kinds.
  *
  * <pre>
- * NUMBERED   the number of a {@link RelayedType} u16 | the components of a record, as values
+ * NUMBERED   the number of a {@link RelayedType} u16 | count u8 | that many components of a record, as values
  * PART       the name of one of the {@link NodeParts}
  * DOCUMENT   a document without a number; it arrives as a {@link RecordedDocument}, as does that of any ANSWER
  * </pre>

@@ -73,10 +73,11 @@ final class ValueOutput {
     }
 
     private void numbered(RelayedType type, Object value) {
+        int count = type.count(format);
         if (format > Format3Names.FORMAT || !names.write(type, sink)) {
-            sink.u8(ValueKind.NUMBERED).u16(type.number());
+            sink.u8(ValueKind.NUMBERED).u16(type.number()).u8(count);
         }
-        type.write(value, this);
+        type.write(value, count, this);
     }
 
     private void document(Object value) {

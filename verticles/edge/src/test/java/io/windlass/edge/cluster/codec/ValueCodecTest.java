@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.partition.Freshness;
+import io.windlass.kernel.record.Since;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -57,12 +59,14 @@ class ValueCodecTest {
     @Test
     void aRecordHasItsReleasedNameInFormat3AndOnlyANumberAfterwards() {
         assertArrayEquals(id(named(ID, ID_HASH)), codecs.encode(new Id128(1, 2), 3));
-        assertArrayEquals(id(new Sink(0).u8(20).u16(7)), codecs.encode(new Id128(1, 2), 4));
+        assertArrayEquals(id(new Sink(0).u8(20).u16(7).u8(2)), codecs.encode(new Id128(1, 2), 4));
     }
 
     @Test
     void anUnknownNumberNameOrHashIsRefused() {
         assertUnknown(id(new Sink(0).u8(20).u16(0)));
+        assertUnknown(id(new Sink(0).u8(20).u16(7).u8(1)));
+        assertUnknown(id(new Sink(0).u8(20).u16(7).u8(3)));
         assertUnknown(id(named(ID, ID_HASH + 1)));
         assertUnknown(id(named(Unnumbered.class.getName(), 1)));
         assertThrows(Invariant.class, () -> codecs.encode(new Unnumbered(), 4));
@@ -74,6 +78,29 @@ class ValueCodecTest {
         Arrays.fill(optionals, (byte) ValueKind.OPTIONAL);
 
         assertUnknown(optionals);
+    }
+
+    @Test
+    void addedComponentsTravelFromTheirFormatOnAndHaveDefaultsBefore() throws NoSuchMethodException {
+        record Grown(
+                long id,
+                @Since(2) String name,
+                @Since(4) int size,
+                @Since(4) Optional<Double> share) {}
+        Grown grown = new Grown(1, "a", 2, Optional.of(0.5));
+
+        assertEquals(new Grown(1, "a", 0, Optional.empty()), relayed(grown, 3));
+        assertEquals(grown, relayed(grown, 4));
+    }
+
+    private Object relayed(Record value, int format) throws NoSuchMethodException {
+        RelayedType type = RelayedType.ofRecord(1, value.getClass());
+        Sink sink = new Sink(0);
+        type.write(value, type.count(format), new ValueOutput(sink, codecs, format));
+        Source source = new Source(sink.toBytes());
+        Object read = type.read(type.count(format), new ValueInput(source, codecs));
+        assertEquals(0, source.remaining());
+        return read;
     }
 
     private static Sink named(String name, int hash) {
