@@ -6,6 +6,7 @@ import { card, empty, html, nothing, notice, table } from './ui.js';
 
 const PAGE = 25;
 const COUNTED = 100;
+const EMPTY_PAGES_MAX = 20;
 
 /**
  * A card with one page of a collection. The filters and the cursor are parameters of the address.
@@ -29,7 +30,11 @@ export async function list({
   const isFiltered = filters.some(({ name }) => query(name)) || query(cursor) !== '';
   let content;
   try {
-    const page = await get(path, { limit: PAGE, ...parameters, ...chosen, cursor: query(cursor) });
+    const read = (/** @type {string} */ from) => get(path, { limit: PAGE, ...parameters, ...chosen, cursor: from });
+    let page = await read(query(cursor));
+    for (let skipped = 0; skipped < EMPTY_PAGES_MAX && page[member].length === 0 && page.next_cursor; skipped++) {
+      page = await read(page.next_cursor);
+    }
     await Promise.all(page[member].map(async (/** @type {object} */ row) => Object.assign(row, await extend?.(row))));
     content = html`${table(title || member, columns, page[member], isFiltered ? empty('Nothing matches.') : none)}
       ${query(cursor) || page.next_cursor ? html`<div class="row end">

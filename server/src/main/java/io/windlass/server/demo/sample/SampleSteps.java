@@ -25,6 +25,7 @@ import java.util.concurrent.locks.LockSupport;
  *   may       codes of refusals that mean that there is nothing to do
  *   until     values by JSON pointer: the step is repeated until its answer has them
  *   only      the same: the rest of the list is left out unless the answer has them
+ *   pages     the member of a list: the answer gets the items of all its pages
  *   keep      JSON pointers by name: these parts of the answer become values
  * </pre>
  */
@@ -67,6 +68,29 @@ final class SampleSteps {
 
     private boolean send(JsonObject step) throws IOException {
         String[] request = values.fill(step.getString("request")).toString().split(" ", 2);
+        JsonObject answer = exchange(step, request);
+        if (step.containsKey("pages")) {
+            String member = step.getString("pages");
+            JsonObject page = answer;
+            while (page.getString("next_cursor") != null) {
+                page = exchange(step, request[0], request[1] + "&cursor=" + page.getString("next_cursor"));
+                answer.getJsonArray(member).addAll(page.getJsonArray(member));
+            }
+        }
+        if (!has(answer, step.getJsonObject("only", NONE))) {
+            return false;
+        }
+        for (Map.Entry<String, Object> kept : step.getJsonObject("keep", NONE)) {
+            Object value = at(answer, kept.getValue().toString());
+            if (value == null) {
+                throw refusal(request, "the answer has no " + kept.getValue());
+            }
+            values.put(kept.getKey(), value);
+        }
+        return true;
+    }
+
+    private JsonObject exchange(JsonObject step, String... request) throws IOException {
         Buffer body = step.containsKey("body")
                 ? ((JsonObject) values.fill(step.getValue("body"))).toBuffer()
                 : Buffer.buffer();
@@ -89,17 +113,7 @@ final class SampleSteps {
                 && !step.getJsonArray("may", new JsonArray()).contains(answer.getValue("code", ""))) {
             throw refusal(request, response.detail() + " (" + answer.getValue("code") + ")");
         }
-        if (!has(answer, step.getJsonObject("only", NONE))) {
-            return false;
-        }
-        for (Map.Entry<String, Object> kept : step.getJsonObject("keep", NONE)) {
-            Object value = at(answer, kept.getValue().toString());
-            if (value == null) {
-                throw refusal(request, "the answer has no " + kept.getValue());
-            }
-            values.put(kept.getKey(), value);
-        }
-        return true;
+        return answer;
     }
 
     private static boolean isOpen(JsonObject step, NodeApi.Response response) {

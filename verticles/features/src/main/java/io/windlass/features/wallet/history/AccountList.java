@@ -27,6 +27,9 @@ public final class AccountList implements Plan<Wallets> {
     /** The maximum number of accounts scanned per step, to avoid stalling the partition. */
     private static final int LOOKED_AT = 5_000;
 
+    /** The steps after which a page ends, full or not. The last step in a partition does not count. */
+    private static final int STEPS_MAX = 20;
+
     private static final int NUMBER_BITS = 40;
 
     private final int tenant;
@@ -37,6 +40,8 @@ public final class AccountList implements Plan<Wallets> {
 
     /** The striped accounts of the page by their index; a last round reads their stripes. */
     private final Map<Integer, Id128> striped = new TreeMap<>();
+
+    private int steps;
 
     /** The list that a request asks for. */
     public AccountList(Request request) {
@@ -62,9 +67,13 @@ public final class AccountList implements Plan<Wallets> {
                 .then(part -> {
                     part.striped.forEach((index, name) -> striped.put(found.size() + index, name));
                     found.addAll(part.accounts);
-                    return part.isFull
+                    if (part.next == 0) {
+                        return read(partition + 1, 1, partitions);
+                    }
+                    steps++;
+                    return part.isFull || steps == STEPS_MAX
                             ? Plan.done(Optional.of(Long.toString((long) partition << NUMBER_BITS | part.next)))
-                            : read(part.next == 0 ? partition + 1 : partition, part.next, partitions);
+                            : read(partition, part.next, partitions);
                 });
     }
 

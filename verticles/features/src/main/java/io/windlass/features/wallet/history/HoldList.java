@@ -63,12 +63,14 @@ public final class HoldList implements Plan<Wallets> {
         @Override
         public Part read(Wallets state, Moment now) {
             List<Hold> open = Holds.of(state).between(next, last, LOOKED_AT);
+            long reached =
+                    open.size() == LOOKED_AT ? open.get(LOOKED_AT - 1).id().order() - 1 : last;
             return new Part(
-                    Stream.concat(open.stream(), Holds.of(state).claimed(next, last).stream())
+                    Stream.concat(open.stream(), Holds.of(state).claimed(next, reached).stream())
                             .filter(this::isWanted)
                             .map(hold -> HoldDocument.of(hold, Hold.Status.HELD, state, now))
                             .toList(),
-                    open.size() == LOOKED_AT ? open.get(LOOKED_AT - 1).id().order() - 1 : last);
+                    reached);
         }
 
         private boolean isWanted(Hold hold) {

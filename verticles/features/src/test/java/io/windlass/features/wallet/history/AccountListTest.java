@@ -51,6 +51,23 @@ class AccountListTest {
         assertEquals(true, CURSOR.matcher(list("limit", "1")).find());
     }
 
+    @Test
+    void aPageEndsAfterALongSearchAndTheNextOneGoesOn() {
+        for (int i = 0; i < 110_000; i++) {
+            open("bob" + i);
+        }
+        List<String> opened = List.of("al0", "al1", "al2", "al3", "al4", "al5", "al6", "al7", "al8");
+        opened.forEach(this::open);
+
+        String first = list("prefix", "al");
+        Matcher cursor = CURSOR.matcher(first);
+        assertEquals(true, cursor.find());
+        List<String> listed = new ArrayList<>();
+        add(first, listed);
+        add(list("prefix", "al", "cursor", cursor.group(1)), listed);
+        assertEquals(opened, listed.stream().sorted().toList());
+    }
+
     private void open(String accountId) {
         wallet.call("PUT /v1/accounts/{account_id}", "account_id", accountId, "currency", "USD");
     }
