@@ -82,7 +82,7 @@ export function transferList() {
   return list({
     title: 'Transfers, oldest first', path: '/v1/transfers', member: 'transfers', columns: COLUMNS,
     actions: tabs(PERIODS.map(([value, text]) => ({ text, href: address(value) })), address(chosen), 'Period'),
-    parameters: query('transfers_cursor') ? {} : { from },
+    parameters: { from },
     filters: [{ name: 'account_id', label: 'Account' }, { name: 'transaction_id', label: 'Transfer id' },
       statusFilter('SUCCEEDED', 'REJECTED')],
     none: empty('No transfers in this period. Choose a longer one, or make a transfer.'),

@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
  * Compares two OpenAPI documents, and lists the changes that break a program written against the
  * older one. Requests may become more permissive and answers may gain members; texts are free.
  */
-final class ApiBreaks {
+public final class ApiBreaks {
     private static final List<String> UPPER_BOUNDS = List.of("maximum", "maxLength", "maxItems", "maxProperties");
     private static final List<String> LOWER_BOUNDS = List.of("minimum", "minLength", "minItems");
 
@@ -41,7 +41,7 @@ final class ApiBreaks {
     }
 
     /** The document that a release served. */
-    static JsonNode releasedDocument(Release release) throws IOException {
+    public static JsonNode releasedDocument(Release release) throws IOException {
         String name = "/released/format-" + release.format() + "-openapi.json.gz";
         try (InputStream text = new GZIPInputStream(ApiBreaks.class.getResourceAsStream(name))) {
             return new ObjectMapper().readTree(text);

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The released versions. */
-enum Release {
+public enum Release {
     FORMAT_1("ed1f3272", 1),
     FORMAT_2("14b101a8", 2),
     FORMAT_3("80717638", 3);

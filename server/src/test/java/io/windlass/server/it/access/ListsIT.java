@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
+import io.windlass.server.released.ApiBreaks;
+import io.windlass.server.released.Release;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -40,10 +42,20 @@ class ListsIT {
             List.of("w1", "w2"),
             "category",
             List.of("cafe", "bar"),
+            "account_id",
+            List.of("w1", "w2"),
             "types",
             List.of("transfer.succeeded", "account.opened"),
             "email",
             List.of("a@example.org", "b@example.org"));
+
+    /** The lists whose released cursors have no room for filters. */
+    private static final String KEY_ONLY = ".*/(accounts|holds|transfers|events|journal|reservations|inventory)";
+
+    /** The lists whose keys have the season or the period. */
+    private static final String FILTERS_IN_KEY = "/v1/(leaderboards|accounts)/.*";
+
+    private static final List<JsonNode> RELEASED = new ArrayList<>();
 
     @TempDir
     private static Path data;
@@ -61,6 +73,8 @@ class ListsIT {
                         .with("groups.live.partitions=2")
                         .with("groups.queue.partitions=2"));
         http = node.owner();
+        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_2));
+        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_3));
         day = LocalDate.now(ZoneOffset.UTC).plusDays(9);
         paths = http.get("/openapi.json").json().get("paths");
         send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
@@ -141,7 +155,7 @@ class ListsIT {
     }
 
     @Test
-    void everyListContinuesFromItsCursorAloneAndRefusesOtherFilters() {
+    void everyListContinuesFromACursorThatReleasedClientsAccept() {
         List<String> lists = paths.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(path -> parameters(path).contains("cursor"))
@@ -161,14 +175,57 @@ class ListsIT {
         JsonNode first = page(query + "limit=1");
         assertTrue(first.get("next_cursor").isTextual(), path + " needs more items: " + first);
         List<String> whole = rest(query + "limit=100", page(query + "limit=100"));
-        assertEquals(whole, rest(list + "limit=1", first), path);
+        assertFitsReleases(path, first);
         assertEquals(whole, rest(query + "limit=2", first), path);
-        if (filter.isPresent()) {
+        if (path.matches(KEY_ONLY)) {
+            return;
+        }
+        assertEquals(whole, rest(list + "limit=1", first), path);
+        if (filter.isPresent() && !path.matches(FILTERS_IN_KEY)) {
             http.get(list + filter.get() + "=" + FILTERS.get(filter.get()).get(1) + cursor(first))
                     .expect(400)
                     .has("/code", "invalid-field");
             http.get("/v1/sellers?limit=1" + cursor(first)).expect(400);
         }
+    }
+
+    /** Validates the cursor of a page as a generated client does: in the answer, and as a parameter. */
+    private static void assertFitsReleases(String path, JsonNode page) {
+        String cursor = page.get("next_cursor").asText();
+        for (JsonNode document : RELEASED) {
+            JsonNode route = document.get("paths").path(path).path("get");
+            String answer = route.at("/responses/200/content/application~1json/schema/$ref")
+                    .asText();
+            assertFits(document.at(answer.replace("#", "") + "/properties/next_cursor"), cursor);
+            route.path("parameters")
+                    .valueStream()
+                    .filter(one -> one.path("name").asText().equals("cursor"))
+                    .forEach(one -> assertFits(one.get("schema"), cursor));
+        }
+    }
+
+    private static void assertFits(JsonNode schema, String cursor) {
+        String pattern = switch (schema.path("format").asText()) {
+            case "int64" -> "[1-9][0-9]{0,17}";
+            case "date" -> "[0-9]{4}-[0-9]{2}-[0-9]{2}";
+            default -> schema.path("pattern").asText(".*");
+        };
+        assertTrue(
+                cursor.matches(pattern)
+                        && cursor.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE),
+                cursor + " in " + schema);
+    }
+
+    @Test
+    void aCursorWithoutRoomForItsFiltersAsksForThem() {
+        String prefix = "l".repeat(120);
+        List.of("1", "2").forEach(end -> send("PUT /v1/users/" + prefix + end, "{}"));
+        String query = "/v1/users?limit=1&prefix=" + prefix;
+        JsonNode first = page(query);
+
+        assertFitsReleases("/v1/users", first);
+        assertEquals(2, rest(query, first).size());
+        http.get("/v1/users?limit=1" + cursor(first)).expect(400);
     }
 
     private static String required(String path) {

@@ -27,13 +27,23 @@ import java.util.regex.Pattern;
  *   "q--" | hash of endpoint, path and filters | "." | filters as a query, in base64 | "." | key
  * </pre>
  *
+ * <p>Generated clients validate a cursor, so it keeps to the type of its parameter. Where the filters do not fit, it
+ * has only their hash, and they must be sent again. Where that does not fit either, as in a number, it is the key
+ * alone.
+ *
  * @param index that of the cursor among the endpoint's fields
  */
-public record ListCursor(Endpoint<?> endpoint, int index) {
-    public static final String PARAMETER = "cursor";
-    public static final String NEXT = "next_cursor";
+record ListCursor(Endpoint<?> endpoint, int index) {
+    private static final String PARAMETER = "cursor";
+    private static final String NEXT = "next_cursor";
+
+    /** The length to which the descriptions of answers limit a text. */
+    private static final int CHARS_MAX = 256;
 
     private static final Pattern FORM = Pattern.compile("q--([0-9a-f]{1,8})[.]([^.]*)[.]?(.*)", Pattern.DOTALL);
+
+    private static final Malformed NEEDS_FILTERS = new Malformed(
+            FieldType.INVALID_FIELD, PARAMETER, "send this cursor with the path and the filters of its first page");
 
     /** Empty if the endpoint has no pages. */
     static Optional<ListCursor> of(Endpoint<?> endpoint) {
@@ -41,13 +51,10 @@ public record ListCursor(Endpoint<?> endpoint, int index) {
         return index < 0 ? Optional.empty() : Optional.of(new ListCursor(endpoint, index));
     }
 
-    /** The filters of a cursor as a query string; empty if it has none, or is damaged. */
-    public static String query(Object cursor) {
-        var parts = FORM.matcher(String.valueOf(cursor));
+    /** The filters of a cursor as a query string; empty if they are damaged. */
+    private static String decode(String filters) {
         try {
-            return parts.matches()
-                    ? new String(Base64.getUrlDecoder().decode(parts.group(2)), StandardCharsets.UTF_8)
-                    : "";
+            return new String(Base64.getUrlDecoder().decode(filters), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notBase64) {
             return "";
         }
@@ -62,9 +69,12 @@ public record ListCursor(Endpoint<?> endpoint, int index) {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        if (!(QueryString.read(query(cursor)) instanceof Read.Good<Map<String, Object>> filters)
-                || !parts.group(1).equals(hash(Arrays.asList(raws), query(cursor)))) {
-            return Optional.of(NumberKey.FOREIGN);
+        List<Object> sent = Arrays.asList(raws);
+        boolean hasFilters = !parts.group(2).isEmpty();
+        String query = hasFilters ? decode(parts.group(2)) : pairs(sent, ListCursor::isFilter);
+        if (!(QueryString.read(query) instanceof Read.Good<Map<String, Object>> filters)
+                || !parts.group(1).equals(hash(sent, query))) {
+            return Optional.of(hasFilters ? NumberKey.FOREIGN : NEEDS_FILTERS);
         }
         for (int i = 0; i < endpoint.fields().size(); i++) {
             Field<?> field = endpoint.fields().get(i);
@@ -107,11 +117,22 @@ public record ListCursor(Endpoint<?> endpoint, int index) {
 
     private String text(String key, List<Object> raws) {
         String query = pairs(raws, ListCursor::isFilter);
-        if (query.isEmpty() && !FORM.matcher(key).matches()) {
+        boolean needsEscape = FORM.matcher(key).matches();
+        if (query.isEmpty() && !needsEscape) {
             return key;
         }
         String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(query.getBytes(StandardCharsets.UTF_8));
-        return "q--" + hash(raws, query) + "." + encoded + "." + key;
+        String head = "q--" + hash(raws, query) + ".";
+        String whole = head + encoded + "." + key;
+        if (fits(whole)) {
+            return whole;
+        }
+        String hashed = head + "." + key;
+        return fits(hashed) || needsEscape ? hashed : key;
+    }
+
+    private boolean fits(String cursor) {
+        return cursor.length() <= CHARS_MAX && endpoint.fields().get(index).read(cursor) instanceof Read.Good<?>;
     }
 
     /** Detects mistakes only: the caller's rights to the filters are checked on every page. */

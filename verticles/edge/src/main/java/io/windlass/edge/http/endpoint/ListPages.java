@@ -2,9 +2,7 @@ package io.windlass.edge.http.endpoint;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.request.EndpointCall;
-import io.windlass.edge.request.ListCursor;
 import io.windlass.edge.request.Problem;
-import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
@@ -13,7 +11,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -73,16 +70,9 @@ public record ListPages(
         return without(query, "cursor=") + "cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     }
 
-    /** Returns {@code query} changed to list the events after {@code cut}, with the filters of its cursor. */
+    /** Returns {@code query} changed to list the events after {@code cut}. */
     public static String behind(String query, String cut) {
-        String whole = without(query, "cursor=");
-        if (QueryString.read(query) instanceof Read.Good<Map<String, Object>> sent) {
-            for (String filter :
-                    ListCursor.query(sent.value().get(ListCursor.PARAMETER)).split("&", -1)) {
-                whole = without(whole, filter.split("=", -1)[0] + "=") + filter;
-            }
-        }
-        return without(whole, "from=") + "from=" + cut;
+        return without(without(query, "cursor="), "from=") + "from=" + cut;
     }
 
     private static String without(String query, String start) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.windlass.base.check.Invariant;
 import io.windlass.edge.json.JsonWriter;
-import io.windlass.edge.request.ListCursor;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -29,16 +28,7 @@ final class FieldSchema {
 
     /** The schema of a field, with its example. */
     static ObjectNode of(Field<?> field) {
-        ObjectNode schema = of(field.type(), field.example());
-        return field.name().equals(ListCursor.PARAMETER) ? ofCursor(schema) : schema;
-    }
-
-    /** Widens the schema of a list's key to that of a {@link ListCursor}. */
-    static ObjectNode ofCursor(ObjectNode key) {
-        if (key.path("type").asText().equals("integer")) {
-            key.putArray("type").add("string").add("integer");
-        }
-        return key.retain("type", "description", "examples");
+        return of(field.type(), field.example());
     }
 
     /** The schema of a type, with an example. */

@@ -2,7 +2,6 @@ package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.windlass.edge.request.ListCursor;
 import io.windlass.kernel.field.Result;
 
 /**
@@ -75,8 +74,7 @@ final class ResultSchema {
 
     private static ObjectNode shape(Result.Member member, String subject, Schemas schemas) {
         if (member.shape() instanceof Result.Value value) {
-            ObjectNode schema = FieldSchema.of(value.type(), value.example());
-            return member.name().equals(ListCursor.NEXT) ? FieldSchema.ofCursor(schema) : schema;
+            return FieldSchema.of(value.type(), value.example());
         }
         String name = subject + Names.singular(member.name());
         if (member.shape() instanceof Result.One one) {
