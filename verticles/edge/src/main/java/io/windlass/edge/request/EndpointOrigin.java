@@ -17,7 +17,7 @@ record EndpointOrigin(Endpoint<?> endpoint, Principal caller, List<Object> raws)
     /** The released fields of the endpoint, then those that every read has. */
     static List<String> names(Endpoint<?> endpoint) {
         List<String> names = new ArrayList<>(Format3Fields.of(endpoint));
-        Freshness.fields(endpoint).stream().skip(endpoint.fields().size()).forEach(field -> names.add(field.name()));
+        names.addAll(List.of(Freshness.CONSISTENCY.name(), Freshness.SEEN.name()));
         return names;
     }
 

@@ -44,6 +44,7 @@ record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, Li
     }
 
     private Object value(String name) {
-        return names.contains(name) ? raws.get(names.indexOf(name)) : null;
+        int index = names.indexOf(name);
+return index >= 0 && index < raws.size() ? raws.get(index) : null;
     }
 }
