@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;

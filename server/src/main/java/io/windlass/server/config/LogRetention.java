@@ -1,6 +1,6 @@
 package io.windlass.server.config;
 
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.windlass.server.config;
 
 import io.windlass.edge.listener.OpenConnections;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;

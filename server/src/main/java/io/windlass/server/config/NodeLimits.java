@@ -4,7 +4,7 @@ import io.windlass.edge.http.batch.BatchLimits;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 
 /**
  * The bounds of a node, as they are printed at its start and shown in {@code GET /v1/info}.

@@ -3,7 +3,7 @@ package io.windlass.server.partitions;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.ReplicaHost;
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.replica.PartitionFailure;
 import java.util.List;
 import java.util.Optional;

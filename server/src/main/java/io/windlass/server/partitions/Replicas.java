@@ -11,7 +11,7 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.PeerConfig;

@@ -5,7 +5,7 @@ import io.windlass.kernel.placement.PlacementFile;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.ReadableDisk;
-import io.windlass.kernel.raft.ReplicaGroup;
+import io.windlass.kernel.raft.replica.ReplicaGroup;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.PartitionFiles;
 import java.io.IOException;

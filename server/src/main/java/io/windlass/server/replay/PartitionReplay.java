@@ -2,8 +2,8 @@ package io.windlass.server.replay;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.windlass.kernel.partition.LogReplay;
-import io.windlass.kernel.partition.Redecision;
+import io.windlass.kernel.partition.events.LogReplay;
+import io.windlass.kernel.partition.events.Redecision;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.server.cli.Subcommand;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.windlass.server.replay;
 
-import io.windlass.kernel.partition.CommittedFrames;
+import io.windlass.kernel.partition.events.CommittedFrames;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -5,7 +5,7 @@ import io.windlass.edge.store.StoredView;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogSettings;
-import io.windlass.kernel.partition.LogReplay;
+import io.windlass.kernel.partition.events.LogReplay;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.snapshot.SnapshotDigests;
 import io.windlass.server.cli.DataOptions;

@@ -1,6 +1,6 @@
 package io.windlass.server.replica;
 
-import io.windlass.kernel.partition.PartitionObserver;
+import io.windlass.kernel.partition.node.PartitionObserver;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

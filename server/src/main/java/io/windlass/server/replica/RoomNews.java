@@ -1,7 +1,7 @@
 package io.windlass.server.replica;
 
 import io.windlass.kernel.feature.Priority;
-import io.windlass.kernel.partition.Headroom;
+import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.server.config.GroupKind;
 import java.util.Optional;
 import org.slf4j.Logger;

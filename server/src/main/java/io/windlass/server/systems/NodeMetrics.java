@@ -8,7 +8,7 @@ import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.partition.Headroom.Shortage;
+import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.Metrics;
 import io.windlass.metrics.NodeAlerts;

@@ -2,7 +2,7 @@ package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

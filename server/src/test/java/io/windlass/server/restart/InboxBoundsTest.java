@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;

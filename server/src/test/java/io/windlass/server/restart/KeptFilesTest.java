@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.log.KeptFiles;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.simulation.MemoryTarget;
 import io.windlass.kernel.simulation.SimulatedDisk;

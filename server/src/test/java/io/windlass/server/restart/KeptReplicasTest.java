@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.ByteArrayOutputStream;

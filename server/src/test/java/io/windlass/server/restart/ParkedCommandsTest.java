@@ -10,7 +10,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedItems;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;

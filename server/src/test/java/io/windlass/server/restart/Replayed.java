@@ -1,7 +1,7 @@
 package io.windlass.server.restart;
 
-import io.windlass.kernel.partition.CommittedFrames;
-import io.windlass.kernel.partition.LogReplay;
+import io.windlass.kernel.partition.events.CommittedFrames;
+import io.windlass.kernel.partition.events.LogReplay;
 import java.io.IOException;
 
 /** Runs a {@link LogReplay} on the calling thread. */

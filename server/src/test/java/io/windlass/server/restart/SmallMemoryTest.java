@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;

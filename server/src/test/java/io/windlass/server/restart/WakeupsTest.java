@@ -6,7 +6,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.Wakeups;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.time.Duration;

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Planted bugs in log trimming; a few seeds must find each of them. */
 class LogMutantsTest {
     private static final int SEEDS_MAX = 200;
-    private static final String KEEPING = "verticles/kernel/src/main/java/io/windlass/kernel/partition/LogKeeping.java";
+    private static final String KEEPING =
+            "verticles/kernel/src/main/java/io/windlass/kernel/partition/upkeep/LogKeeping.java";
 
     private static final List<Planted> PLANTED = List.of(
             new Planted(

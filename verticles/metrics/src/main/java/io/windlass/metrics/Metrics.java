@@ -8,7 +8,7 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
-import io.windlass.kernel.partition.Headroom.Shortage;
+import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;

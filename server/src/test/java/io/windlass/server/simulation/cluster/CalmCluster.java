@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.log.LogSettings;
-import io.windlass.kernel.partition.Limits;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.server.simulation.harness.Call;
 import io.windlass.server.simulation.harness.Caller;
 import io.windlass.server.simulation.harness.Chance;

@@ -1,8 +1,8 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.kernel.log.LogSettings;
-import io.windlass.kernel.partition.Limits;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Drawn;
 import io.windlass.server.simulation.harness.Scheduler;

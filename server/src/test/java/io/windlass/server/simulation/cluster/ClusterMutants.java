@@ -37,7 +37,7 @@ final class ClusterMutants {
                     "saved = saved.withTerm(term.getTerm(), vote);"),
             planted(
                             "the library starts from the newer snapshot position",
-                            RAFT + "ReplicaRecord.java",
+                            RAFT + "replica/ReplicaRecord.java",
                             "vote, newer, newest);",
                             "vote, newest, newest);")
                     .tryingFirst(39),
@@ -79,7 +79,7 @@ final class ClusterMutants {
                     .tryingFirst(24),
             planted(
                     "a replica on an empty disk takes itself for the one before",
-                    RAFT + "ReplicaFormat.java",
+                    RAFT + "replica/ReplicaFormat.java",
                     "Long.toUnsignedString(entropy.next(), Character.MAX_RADIX)",
                     "\"same\""),
             planted(
@@ -107,8 +107,8 @@ final class ClusterMutants {
             planted(
                     "a deposed leader keeps the rows that it had decided",
                     PARTITION,
-                    "        tables.drop();\n        decided = committed;\n",
-                    "decided = committed;\n"),
+                    "        tables.drop();\n        decided = applied.end();\n",
+                    "decided = applied.end();\n"),
             planted("nobody hears that a frame will never commit", PARTITION, "        inFlight.refuseLeft();\n", ""),
             planted(
                     "a stranger asks only once to be taken in",
@@ -128,7 +128,7 @@ final class ClusterMutants {
                     .tryingFirst(44),
             planted(
                     "entries are sent behind one of another term",
-                    RAFT + "AppendHead.java",
+                    RAFT + "messages/AppendHead.java",
                     "return new AppendHead(index, term,",
                     "return new AppendHead(index, previousTerm,"),
             planted(
@@ -138,17 +138,17 @@ final class ClusterMutants {
                     "        return 0L;\n    }\n\n" + "    @Override\n    public void take"),
             planted(
                     "a member that lacks entries which have gone copies nothing",
-                    RAFT + "FileExchange.java",
+                    RAFT + "transfer/FileExchange.java",
                     "loop.execute(() -> transfer.begin(member));",
                     ""),
             planted(
                     "a copied log is read from the snapshot positions of the old one",
-                    RAFT + "ReplicaRecord.java",
+                    RAFT + "replica/ReplicaRecord.java",
                     "donor.older, donor.newer",
                     "older, newer"),
             planted(
                     "nobody scrubs sealed segments",
-                    KERNEL + "partition/SegmentCare.java",
+                    KERNEL + "partition/upkeep/SegmentCare.java",
                     "if (scrubs || damaged.contains(current)) {",
                     "if (damaged.contains(current)) {"),
             planted(
@@ -171,12 +171,12 @@ final class ClusterMutants {
                     "!isWanted"),
             planted(
                     "a replica that moves in founds a group of its own",
-                    RAFT + "RaftSettings.java",
+                    RAFT + "replica/RaftSettings.java",
                     "wanted.isFounding() ?",
                     "true ?"),
             planted(
                     "a replica starts from what a deletion has left",
-                    RAFT + "ReplicaFiles.java",
+                    RAFT + "replica/ReplicaFiles.java",
                     "disk.replace(marker(), new byte[] {1});",
                     ""),
             planted("a leader that has to move keeps the lead", RAFT + "Membership.java", "handOver.run();", ""));

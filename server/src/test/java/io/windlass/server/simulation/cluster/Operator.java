@@ -7,7 +7,7 @@ import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.placement.PlacementSettings;
 import io.windlass.kernel.placement.Planner;
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.Neighbours;

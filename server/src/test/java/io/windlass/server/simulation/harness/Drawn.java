@@ -2,8 +2,8 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.log.RaftJournal;
-import io.windlass.kernel.partition.Limits;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -2,7 +2,7 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.raft.FilesReplacedException;
+import io.windlass.kernel.raft.transfer.FilesReplacedException;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Space;
 import io.windlass.kernel.snapshot.DamagedSnapshotException;

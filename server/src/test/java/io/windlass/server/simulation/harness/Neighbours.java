@@ -3,7 +3,7 @@ package io.windlass.server.simulation.harness;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.placement.PlacementSettings;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

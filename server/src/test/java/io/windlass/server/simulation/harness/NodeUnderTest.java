@@ -14,7 +14,7 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftConsensus;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.simulation.wallet.Ledger;
 import io.windlass.server.simulation.wallet.Parcel;

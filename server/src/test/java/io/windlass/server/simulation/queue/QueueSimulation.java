@@ -6,7 +6,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.feature.contract.NoTables;
-import io.windlass.kernel.partition.Limits;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.spi.queue.Unpacker;
 import io.windlass.server.simulation.harness.Call;
 import io.windlass.server.simulation.harness.Caller;

@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.wallet;
 
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.CutPart;
 import io.windlass.kernel.table.RowType;
 import io.windlass.server.simulation.harness.Life;
@@ -51,11 +52,10 @@ public final class Settlement {
         Settlement settlement = new Settlement();
         for (Ledger ledger : ledgers) {
             Life life = node.up().orElseThrow().life(ledger.partition() - 1);
-            life.partition().cut((cut, moment) -> {
-                cut.forEach(ROWS, row -> settlement.add(ledger.partition(), row));
-                cut.parts().forEach(settlement::count);
-                cut.release();
-            });
+            Cut cut = life.partition().cut();
+            cut.forEach(ROWS, row -> settlement.add(ledger.partition(), row));
+            cut.parts().forEach(settlement::count);
+            cut.release();
         }
         Violation.unless(
                 settlement.sums.values().stream().allMatch(sum -> sum.signum() == 0),

@@ -49,7 +49,7 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
-import io.windlass.kernel.record.RecordArchive;
+import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;

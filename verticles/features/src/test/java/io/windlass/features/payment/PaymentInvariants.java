@@ -18,7 +18,7 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.archive.GroupIndex;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;

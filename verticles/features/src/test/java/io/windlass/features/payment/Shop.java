@@ -13,7 +13,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
-import io.windlass.kernel.record.RecordArchive;
+import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;

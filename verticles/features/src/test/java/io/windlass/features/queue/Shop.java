@@ -2,8 +2,8 @@ package io.windlass.features.queue;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.http.LiveTopic;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;

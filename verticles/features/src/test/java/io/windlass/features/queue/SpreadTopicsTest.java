@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.features.queue.batch.BatchWriter;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;

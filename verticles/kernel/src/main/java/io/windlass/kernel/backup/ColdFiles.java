@@ -4,7 +4,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.log.SealedSegment;
 import io.windlass.kernel.log.SegmentScan;
 import io.windlass.kernel.ports.ReadableDisk;
-import io.windlass.kernel.raft.ReplicaGroup;
+import io.windlass.kernel.raft.replica.ReplicaGroup;
 import io.windlass.kernel.snapshot.ReplayStart;
 import io.windlass.kernel.snapshot.SnapshotDigests;
 import java.io.IOException;

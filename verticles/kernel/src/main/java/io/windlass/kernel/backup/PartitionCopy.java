@@ -8,7 +8,7 @@ import io.windlass.kernel.log.LogCopy;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.ReadableDisk;
-import io.windlass.kernel.raft.ReplicaCopy;
+import io.windlass.kernel.raft.replica.ReplicaCopy;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.SnapshotCopy;
 import java.io.Closeable;

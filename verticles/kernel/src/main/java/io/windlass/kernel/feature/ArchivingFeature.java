@@ -1,6 +1,6 @@
 package io.windlass.kernel.feature;
 
-import io.windlass.kernel.record.ArchiveState;
+import io.windlass.kernel.record.archive.ArchiveState;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.partition.node.PartitionObserver;
 import java.util.function.Consumer;
 
 /**

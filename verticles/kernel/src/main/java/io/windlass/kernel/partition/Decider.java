@@ -6,6 +6,11 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.partition.events.EventCodec;
+import io.windlass.kernel.partition.events.EventLookup;
+import io.windlass.kernel.partition.events.Position;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
@@ -329,7 +334,7 @@ final class Decider {
 
         private void found(EventCodec.Found<?> found, Moment moment) {
             S state = waiting.hosted().committed();
-            Event<S> first = FeatureStates.typed(waiting.hosted(), found).orElseThrow();
+            Event<S> first = waiting.hosted().typed(found).orElseThrow();
             Optional<Answer> mismatch = command().mismatch(state, first, moment);
             Answer answer = mismatch.orElseGet(() -> first.settled(state, first.answer(state, moment)));
             Reply reply = new Reply(answer, List.of(Position.of(moment)), mismatch.isEmpty());

@@ -2,6 +2,11 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.events.EventCodec;
+import io.windlass.kernel.partition.events.EventLookup;
+import io.windlass.kernel.partition.events.EventReader;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
@@ -78,7 +83,7 @@ public final class EventFeed {
 
     /** Decodes frames on one other thread. It reads no rows. */
     public final class Decoder {
-        private final EventCodec codec = new EventCodec(hosts.all());
+        private final EventCodec codec = hosts.newCodec();
 
         private Decoder() {}
 
@@ -96,7 +101,7 @@ public final class EventFeed {
             int count = Math.min(max, frame.count() - skipped);
             for (int i = 0; i < count; i++) {
                 Moment moment = new Moment(partition, sequence + i, frame.timeNanos());
-                FeatureStates.logged(hosted, codec.readShown(source), moment).ifPresent(reader);
+                hosted.logged(codec.readShown(source), moment).ifPresent(reader);
             }
             return count;
         }

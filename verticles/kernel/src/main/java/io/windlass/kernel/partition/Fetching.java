@@ -1,6 +1,8 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.partition.upkeep.Archivist;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Naming;

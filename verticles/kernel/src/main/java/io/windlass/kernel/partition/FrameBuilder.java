@@ -3,6 +3,8 @@ package io.windlass.kernel.partition;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.partition.events.EventCodec;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.Consensus.Proposal;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;

@@ -8,6 +8,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.events.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,8 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Consensus.Proposal;
@@ -92,7 +95,7 @@ final class InFlight {
     }
 
     /** True if these events are the ones that are expected to commit next. */
-    boolean isNext(int term, Proposal events) {
+    private boolean isNext(int term, Proposal events) {
         return !frames.isEmpty() && frames.element().is(term, events);
     }
 
@@ -171,5 +174,12 @@ final class InFlight {
             frame.promises().forEach(Promise::leaveOpen);
             frame.promises().clear();
         }
+    }
+
+    /** Whether a committed frame was decided here. A foreign one can only commit while none is in flight. */
+    boolean isOwn(int term, Consensus.Proposal events) {
+        boolean isOwn = isNext(term, events);
+        Invariant.hold(isOwn || isEmpty(), "a foreign frame committed below decided ones");
+        return isOwn;
     }
 }

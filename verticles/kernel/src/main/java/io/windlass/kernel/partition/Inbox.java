@@ -2,6 +2,8 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.partition.node.Headroom;
+import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -163,26 +165,36 @@ final class Inbox {
     }
 
     /** Refuses all commands that arrived before the monotonic time {@code before}. */
-    void expire(long before, Reason reason, String detail) {
+    void expire(long before) {
         unpark();
         report();
         while (!waiting.isEmpty() && waiting.peek().since() - before < 0) {
-            refuse(reason, detail);
+            refuse(Reason.NO_LEADER, "no leader answered in time: try again");
         }
-    }
-
-    /** Refuses everything. */
-    void clear(Reason reason, String detail) {
-        unpark();
-        while (!waiting.isEmpty()) {
-            refuse(reason, detail);
-        }
-        report();
     }
 
     private void refuse(Reason reason, String detail) {
         InboxItem first = waiting.element();
         remove();
         first.refuse(new Unavailable(reason, detail));
+    }
+
+    /** Refuses all waiting items, so that their senders look for another leader. */
+    void stop(String why) {
+        clear(Reason.NO_LEADER, why);
+    }
+
+    /** Refuses all waiting items for lack of disk space. */
+    void diskFull() {
+        clear(Reason.STORAGE_FULL, Headroom.Shortage.DISK_FULL.detail());
+    }
+
+    /** Refuses everything. */
+    private void clear(Reason reason, String detail) {
+        unpark();
+        while (!waiting.isEmpty()) {
+            refuse(reason, detail);
+        }
+        report();
     }
 }

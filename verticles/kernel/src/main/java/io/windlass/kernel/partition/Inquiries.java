@@ -3,7 +3,9 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.partition.events.EventLookup;
+import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.partition.upkeep.Archivist;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -160,7 +162,7 @@ final class Inquiries {
                         sequence,
                         (found, moment) -> {
                             goOn();
-                            Optional<Event<S>> event = FeatureStates.typed(hosted, found);
+                            Optional<Event<S>> event = hosted.typed(found);
                             if (event.isEmpty()) {
                                 reply(Reply.at(unknown(sequence, newest), newest));
                             } else {
@@ -185,7 +187,7 @@ final class Inquiries {
         private void await(Finding.Awaited<S> awaited, Moment newest) {
             if (patience.isEmpty()) {
                 if (openWaits >= lookupsMax) {
-                    reply(Replies.unavailable(Reason.OVERLOADED, "too many long polls are waiting: try again later"));
+                    reply(Replies.overloaded("too many long polls are waiting: try again later"));
                     return;
                 }
                 openWaits++;
@@ -240,7 +242,7 @@ final class Inquiries {
         /** Acquires a lookup slot, or refuses the question and returns false. */
         private boolean mayWait() {
             if (openLookups >= lookupsMax) {
-                reply(Replies.unavailable(Reason.OVERLOADED, "too many reads of the log at a time: try again later"));
+                reply(Replies.overloaded("too many reads of the log at a time: try again later"));
                 return false;
             }
             openLookups++;

@@ -9,6 +9,10 @@ import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.ReadCommand;
 import io.windlass.kernel.packed.RunCommand;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.partition.upkeep.SpaceGuard;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
 import java.util.Optional;
@@ -38,7 +42,7 @@ record Intake(
             one.onReply().accept(Reply.of(lasting.get()));
             return;
         }
-        Optional<String> full = room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING);
+        Optional<String> full = room.refusal(hosted, command, phase == Phase.LEADING || phase == Phase.FOLLOWING);
         if (!(command instanceof RunCommand<S> steps)) {
             admit(feature, one, full, phase);
             return;

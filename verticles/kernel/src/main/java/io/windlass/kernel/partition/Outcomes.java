@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.RunEvent;
+import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.partition.upkeep.Upkeep;
 import io.windlass.kernel.ports.DelegatingListener;
 import io.windlass.kernel.ports.DiskPressure;
 import java.util.ArrayDeque;
@@ -33,7 +34,7 @@ final class Pace extends DelegatingListener {
 
     @Override
     public void whenRoom(Runnable action) {
-        if (upkeep.hasRoom(fetching) && !upkeep.isBehind()) {
+        if (upkeep.hasRoom(fetching::leaveAll) && !upkeep.isBehind()) {
             action.run();
         } else {
             waiting.add(action);
@@ -43,7 +44,7 @@ final class Pace extends DelegatingListener {
     /** Resumes after writing an archive file has succeeded or failed. */
     private void goOn() {
         partition.tick();
-        while (!waiting.isEmpty() && upkeep.hasRoom(fetching)) {
+        while (!waiting.isEmpty() && upkeep.hasRoom(fetching::leaveAll)) {
             waiting.remove().run();
         }
     }

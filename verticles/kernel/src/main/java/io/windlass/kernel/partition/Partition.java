@@ -1,24 +1,24 @@
 package io.windlass.kernel.partition;
 
-import io.windlass.base.check.Invariant;
-import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.partition.events.EventLookup;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.partition.upkeep.Upkeep;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
-import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -42,9 +42,8 @@ public final class Partition implements Consensus.Listener {
     private final Callbacks callbacks;
     private final Tables tables;
     private final FeatureStates hosts;
-    private final EventCodec codec;
     private final EventLookup lookup;
-    private final Replay replay;
+    private final AppliedLog applied;
     private final Inquiries inquiries;
     private final Upkeep upkeep;
     private final Fetching fetching;
@@ -54,11 +53,8 @@ public final class Partition implements Consensus.Listener {
     private final Decider decider;
     private final InFlight inFlight;
     private Phase phase = Phase.RECOVERING;
-    private Moment committed;
     private Moment decided;
     private int term;
-    private long restoredSequence;
-    private FrameLocation newest = StartPoint.BEGINNING.place();
     private Optional<Runnable> whenIdle = Optional.empty();
 
     /**
@@ -82,38 +78,35 @@ public final class Partition implements Consensus.Listener {
         this.consensus = consensus;
         this.limits = limits;
         this.observer = observer;
-        this.tables = FeatureStates.tables(features);
-        this.hosts = new FeatureStates(features, tables);
-        this.codec = new EventCodec(hosts.all());
+        this.hosts = new FeatureStates(features);
+        this.tables = hosts.tables();
         this.callbacks = new Callbacks(observer);
         this.lookup = new EventLookup(consensus, world, reader, hosts, this::giveUp, observer);
-        this.replay = new Replay(number, codec, tables);
-        this.upkeep = new Upkeep(world, limits, reader, tables, hosts, consensus, observer);
-        Archivist archivist = upkeep.archivist();
+        this.upkeep = new Upkeep(world, limits, reader, hosts, consensus, observer);
+        this.applied = new AppliedLog(number, hosts, lookup, upkeep);
         this.inquiries = new Inquiries(
                 world.partitionLoop(),
                 lookup,
                 tables.ageing().committed(),
-                archivist,
+                upkeep.archivist(),
                 limits.lookups(),
                 this::giveUp,
                 callbacks);
         this.inbox = new Inbox(limits);
         this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock(), observer);
         int bytes = reader.settings().eventBytesMax();
-        builder = new FrameBuilder(codec, () -> hosts.format(consensus, observer), limits, bytes);
+        builder = new FrameBuilder(hosts.newCodec(), () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
-        archivist.whenMoved(inbox::forgetNear);
-        this.fetching = new Fetching(tables.ageing().decided(), archivist, inbox, tickLater, this::giveUp);
+        upkeep.archivist().whenMoved(inbox::forgetNear);
+        this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::giveUp);
         this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
-        this.committed = new Moment(number, 0, 0);
-        this.decided = committed;
+        this.decided = applied.end();
     }
 
     /** Recovers from the newest snapshot and the log after it, and joins the group. */
     public void start() {
-        upkeep.restore(this::begin, this::giveUp);
+        applied.restore(from -> consensus.start(from, new Pace(this, upkeep, fetching)), this::giveUp);
         sweepLater();
     }
 
@@ -136,7 +129,7 @@ public final class Partition implements Consensus.Listener {
     public void tick() {
         guarded(() -> {
             while (phase == Phase.LEADING
-                    && upkeep.hasRoom(fetching)
+                    && upkeep.hasRoom(fetching::leaveAll)
                     && inbox.hasNext()
                     && decider.hasRoom()
                     && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
@@ -149,15 +142,15 @@ public final class Partition implements Consensus.Listener {
     /** Answers {@code question} from the committed rows. */
     public <S> void ask(Feature<S> feature, Question<S> question, Consumer<Reply> onReply) {
         if (phase == Phase.RECOVERING || phase == Phase.STOPPED) {
-            onReply.accept(Replies.unavailable(Reason.STARTING, "the partition is not ready"));
+            onReply.accept(Replies.notReady());
             return;
         }
-        inquiries.ask(hosts.of(feature), question, () -> committed, onReply);
+        inquiries.ask(hosts.of(feature), question, applied::end, onReply);
     }
 
-    /** A frozen cut of the committed rows, with the newest event in it. */
-    public void cut(BiConsumer<Cut, Moment> receiver) {
-        receiver.accept(tables.cut(), committed);
+    /** A frozen cut of the committed rows. */
+    public Cut cut() {
+        return tables.cut();
     }
 
     /** The committed rows of a feature. */
@@ -187,7 +180,7 @@ public final class Partition implements Consensus.Listener {
 
     /** The position of the newest committed event. */
     public Moment committed() {
-        return committed;
+        return applied.end();
     }
 
     /** The digest of the committed rows. */
@@ -197,7 +190,7 @@ public final class Partition implements Consensus.Listener {
 
     /** Refuses new commands, waits for those in flight, then stops consensus. */
     public void stop(Runnable done) {
-        inbox.clear(Reason.NO_LEADER, "the node is stopping");
+        inbox.stop("the node is stopping");
         whenIdle = Optional.of(() -> {
             phase = Phase.STOPPED;
             consensus.stop();
@@ -221,9 +214,9 @@ public final class Partition implements Consensus.Listener {
         phase = Phase.FOLLOWING;
         hosts.publish(observer);
         upkeep.measure();
-        observer.reached(0, committed.sequence(), digest());
-        observer.recovered(replay.frames(), committed.sequence() - restoredSequence);
-        upkeep.makeFilesIfDue(committed, newest, lookup);
+        observer.reached(0, applied.end().sequence(), digest());
+        applied.reportRecovery(observer);
+        applied.makeFilesIfDue();
     }
 
     @Override
@@ -242,16 +235,16 @@ public final class Partition implements Consensus.Listener {
         guarded(() -> {
             phase = Phase.LEADING;
             term = newTerm;
-            decided = committed;
+            decided = applied.end();
             inbox.elsewhere(false);
-            inbox.addFirst(hosts.genesis(world.clock().monotonicNanos(), observer::ready));
+            inbox.addFirst(Genesis.commands(hosts, world.clock().monotonicNanos(), observer::ready));
         });
         tick();
     }
 
     @Override
     public void settled(int inTerm) {
-        observer.reached(inTerm, committed.sequence(), digest());
+        observer.reached(inTerm, applied.end().sequence(), digest());
         inFlight.refuseLeft();
         leaveIfIdle();
     }
@@ -263,7 +256,7 @@ public final class Partition implements Consensus.Listener {
         }
         phase = Phase.FOLLOWING;
         tables.drop();
-        decided = committed;
+        decided = applied.end();
         inFlight.leave();
         decider.leave();
         inbox.elsewhere(leader.isPresent());
@@ -275,7 +268,7 @@ public final class Partition implements Consensus.Listener {
     public void room(boolean enough) {
         upkeep.room().onDisk(enough);
         if (!enough) {
-            inbox.clear(Reason.STORAGE_FULL, Headroom.Shortage.DISK_FULL.detail());
+            inbox.diskFull();
         }
     }
 
@@ -292,7 +285,7 @@ public final class Partition implements Consensus.Listener {
         phase = Phase.STOPPED;
         inFlight.drop();
         decider.stop();
-        inbox.clear(Reason.NO_LEADER, "the partition has stopped");
+        inbox.stop("the partition has stopped");
         observer.failed(cause);
         tables.drop(); // Last, since rows that a bug has left half changed may throw.
         leaveIfIdle();
@@ -300,18 +293,6 @@ public final class Partition implements Consensus.Listener {
 
     private Phase phaseForCommands() {
         return whenIdle.isPresent() ? Phase.STOPPED : phase;
-    }
-
-    private void begin(Optional<Loaded> loaded) {
-        StartPoint from = loaded.map(Loaded::from).orElse(StartPoint.BEGINNING);
-        if (loaded.isPresent()) {
-            restoredSequence = from.sequence();
-            committed = new Moment(number, from.sequence(), loaded.get().timeNanos());
-            decided = committed;
-            newest = from.place();
-            lookup.restore(loaded.get().segments());
-        }
-        consensus.start(from, new Pace(this, upkeep, fetching));
     }
 
     private void decideFrame() {
@@ -330,26 +311,21 @@ public final class Partition implements Consensus.Listener {
     }
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {
-        Invariant.hold(events.firstSequence() == committed.sequence() + 1, "a frame leaves a gap");
-        upkeep.closeDay(committed, newest, lookup, events.timeNanos());
-        if (inFlight.isNext(inTerm, events)) {
+        applied.prepare(events);
+        if (inFlight.isOwn(inTerm, events)) {
             tables.commit();
         } else {
-            Invariant.hold(inFlight.isEmpty(), "a foreign frame committed below decided ones");
-            replay.frame(events);
+            applied.replay(events);
             fetching.leave(events.count());
         }
-        long last = events.firstSequence() + events.count() - 1;
-        committed = new Moment(number, last, events.timeNanos());
-        observer.reached(inTerm, last, digest());
-        newest = place;
-        lookup.committed(events, place);
+        applied.advance(events, place);
+        observer.reached(inTerm, applied.end().sequence(), digest());
         upkeep.committed(events);
         hosts.publish(observer);
         inFlight.remove(inTerm, events)
                 .ifPresent(frame -> frame.commit(observer, world.clock().monotonicNanos()));
         if (phase != Phase.RECOVERING) {
-            upkeep.makeFilesIfDue(committed, newest, lookup);
+            applied.makeFilesIfDue();
         }
     }
 
@@ -371,7 +347,7 @@ public final class Partition implements Consensus.Listener {
         }
         long before = world.clock().monotonicNanos() - limits.waitNanos();
         decider.expire(before);
-        inbox.expire(before, Reason.NO_LEADER, "no leader answered in time: try again");
+        inbox.expire(before);
         inFlight.expire(before);
         upkeep.sweep();
         tick(); // Frees memory that was full while no file of ids could be written.

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Event;

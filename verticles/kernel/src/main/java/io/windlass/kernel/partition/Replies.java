@@ -12,6 +12,14 @@ public final class Replies {
         return Reply.of(new Unavailable(reason, detail));
     }
 
+    static Reply overloaded(String detail) {
+        return unavailable(Reason.OVERLOADED, detail);
+    }
+
+    static Reply notReady() {
+        return unavailable(Reason.STARTING, "the partition is not ready");
+    }
+
     static Reply leaderChanged() {
         return unavailable(
                 Reason.LEADER_CHANGED,

@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.stream.Collectors;

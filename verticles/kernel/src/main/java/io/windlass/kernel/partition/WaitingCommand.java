@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.Command;
 import java.util.function.Consumer;
 
@@ -44,15 +45,6 @@ record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> o
             return command.touchBehind(hosted.decided());
         } catch (RuntimeException | Error e) {
             return 0;
-        }
-    }
-
-    /** See {@link Command#isFreeing(Object, boolean)}. A command that throws frees nothing. */
-    boolean isFreeing(boolean hasReserve) {
-        try {
-            return command.isFreeing(hosted.decided(), hasReserve);
-        } catch (RuntimeException | Error e) {
-            return false;
         }
     }
 }

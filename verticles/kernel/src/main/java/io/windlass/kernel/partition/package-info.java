@@ -13,7 +13,7 @@
  * are still proposed meanwhile.
  *
  * <p>An exception while a command is decided or a question is answered refuses that request alone,
- * and {@link io.windlass.kernel.partition.PartitionObserver#requestFailed} is called. Where rows
+ * and {@link io.windlass.kernel.partition.node.PartitionObserver#requestFailed} is called. Where rows
  * change, an exception stops the partition: they may be half changed.
  */
 package io.windlass.kernel.partition;

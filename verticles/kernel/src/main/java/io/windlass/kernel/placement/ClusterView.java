@@ -1,6 +1,6 @@
 package io.windlass.kernel.placement;
 
-import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

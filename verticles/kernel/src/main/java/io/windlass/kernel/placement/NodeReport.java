@@ -2,7 +2,7 @@ package io.windlass.kernel.placement;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -7,7 +7,7 @@ import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.raft.RaftConsensus;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.util.Optional;
 import java.util.function.Consumer;
 

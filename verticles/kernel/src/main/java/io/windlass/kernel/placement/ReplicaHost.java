@@ -1,6 +1,6 @@
 package io.windlass.kernel.placement;
 
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import java.util.List;
 
 /** The node that a {@link PlacementAgent} directs. Called on the agent's loop. */

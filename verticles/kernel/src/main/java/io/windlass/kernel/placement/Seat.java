@@ -1,6 +1,6 @@
 package io.windlass.kernel.placement;
 
-import io.windlass.kernel.raft.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

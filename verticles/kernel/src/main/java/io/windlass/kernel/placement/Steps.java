@@ -1,7 +1,7 @@
 package io.windlass.kernel.placement;
 
 import io.windlass.kernel.placement.PlacedNode.State;
-import io.windlass.kernel.raft.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

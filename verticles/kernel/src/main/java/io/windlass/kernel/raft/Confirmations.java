@@ -4,7 +4,9 @@ import io.microraft.QueryPolicy;
 import io.microraft.RaftNode;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.raft.Envelope.Kind;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.messages.Envelope.Kind;
+import io.windlass.kernel.raft.replica.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +132,7 @@ final class Confirmations {
 
     /** Asks a majority whether this member leads. */
     private static void confirm(RaftNode node, LongConsumer onIndex, Runnable onProblem) {
-        RaftConsensus.watch(
+        RaftTasks.watch(
                 node.<Long>query(Kind.CONFIRM, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
                         .thenAccept(answer -> onIndex.accept(answer.getResult())),
                 problem -> onProblem.run());

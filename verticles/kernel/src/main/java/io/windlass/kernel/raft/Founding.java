@@ -2,7 +2,11 @@ package io.windlass.kernel.raft;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.raft.Envelope.Kind;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.messages.Envelope.Kind;
+import io.windlass.kernel.raft.replica.GroupMembers;
+import io.windlass.kernel.raft.replica.Member;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -6,6 +6,8 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.log.FrameGate;
 import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.ports.Consensus.Proposal;
+import io.windlass.kernel.raft.messages.FrameOperation;
+import io.windlass.kernel.raft.messages.Tail;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

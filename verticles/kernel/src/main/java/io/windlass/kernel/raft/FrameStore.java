@@ -10,7 +10,12 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Clock;
-import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.raft.messages.FrameOperation;
+import io.windlass.kernel.raft.messages.Tail;
+import io.windlass.kernel.raft.replica.DiskStep;
+import io.windlass.kernel.raft.replica.GroupMembers;
+import io.windlass.kernel.raft.replica.LogPosition;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,7 +29,6 @@ import java.util.function.LongSupplier;
  * is frozen: the current task runs to its end, its messages and notices are held, and no other task begins.
  */
 final class FrameStore implements RaftStore {
-    private final Disk disk;
     private final Library library;
     private final Clock clock;
     private final Notices notices;
@@ -46,7 +50,6 @@ final class FrameStore implements RaftStore {
             LongSupplier commitIndex,
             Consumer<Throwable> onError) {
         this.library = library;
-        this.disk = library.world().disk();
         this.clock = library.world().clock();
         this.notices = notices;
         this.directory = library.settings().log().directory();
@@ -160,7 +163,7 @@ final class FrameStore implements RaftStore {
 
     private void save(ReplicaRecord next) throws IOException {
         guarded(() -> {
-            next.save(disk, directory);
+            next.save(library.world().disk(), directory);
             saved = next;
         });
     }

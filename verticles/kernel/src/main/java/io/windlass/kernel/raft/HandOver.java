@@ -8,6 +8,7 @@ import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.report.RaftLogStats;
 import io.microraft.report.RaftNodeReport;
+import io.windlass.kernel.raft.replica.Member;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,7 @@ final class HandOver {
 
     /** Starts a transfer if this member decides and another is nearly up to date. */
     void begin(RaftNode node, Optional<String> to) {
-        RaftConsensus.watch(
+        RaftTasks.watch(
                 node.getReport().thenAccept(answer -> {
                     boolean isOneNear = next(answer.getResult(), to, NEAR).isPresent();
                     if (leadership.decides() && isOneNear) {
@@ -83,7 +84,7 @@ final class HandOver {
             onLeft.run();
             return;
         }
-        RaftConsensus.watch(
+        RaftTasks.watch(
                 node.getReport().thenAccept(answer -> {
                     Optional<RaftEndpoint> next = settled(answer.getResult(), to);
                     if (next.isPresent()) {
@@ -96,7 +97,7 @@ final class HandOver {
     }
 
     private void transfer(RaftNode node, RaftEndpoint next) {
-        RaftConsensus.watch(node.transferLeadership(next).thenAccept(done -> onLeft.run()), problem -> onLeft.run());
+        RaftTasks.watch(node.transferLeadership(next).thenAccept(done -> onLeft.run()), problem -> onLeft.run());
     }
 
     /** Finds the member that has every entry, once all entries have committed. */

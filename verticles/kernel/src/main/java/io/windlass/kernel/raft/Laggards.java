@@ -3,6 +3,7 @@ package io.windlass.kernel.raft;
 import io.microraft.RaftEndpoint;
 import io.microraft.report.RaftNodeReport;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.raft.replica.Member;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -4,6 +4,8 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftRole;
 import io.microraft.report.RaftNodeReport;
 import io.windlass.kernel.ports.Consensus.Listener;
+import io.windlass.kernel.raft.messages.FrameOperation;
+import io.windlass.kernel.raft.replica.Member;
 import java.util.Optional;
 
 /**

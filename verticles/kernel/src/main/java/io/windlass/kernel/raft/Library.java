@@ -6,9 +6,13 @@ import io.microraft.model.log.LogEntry;
 import io.microraft.report.RaftNodeReportListener;
 import io.microraft.transport.Transport;
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.log.RoundLink;
 import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.raft.messages.MessageWriter;
+import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Random;
@@ -33,6 +37,15 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
     static final long LOST_MILLIS = TimeUnit.SECONDS.toMillis(LEADER_LOST_SECONDS);
 
     private static final int ELECTION_MILLIS = 1_000;
+
+    Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, RaftRounds rounds) {
+        this(world, settings, tasks, rounds, new RoundLink(world.link(), rounds));
+    }
+
+    /** A reader of the entries that the library no longer holds. */
+    LogFeed newFeed() {
+        return new LogFeed(world.disk(), settings.log(), MessageWriter.FRAME_BYTES);
+    }
 
     /** The library's name of the group. */
     Object group() {
@@ -89,7 +102,7 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
      * Makes MicroRaft keep one entry before a snapshot. Version 0.7 keeps a tenth of its snapshot
      * interval and has no setting for that. Our snapshots are triggered by bytes and may be closer:
      * the library would then move the start of its log back over removed entries, and send entries
-     * that {@link Tail} has dropped.
+     * that {@code Tail} has dropped.
      */
     private static void keepOneEntry(RaftNode node) {
         try {

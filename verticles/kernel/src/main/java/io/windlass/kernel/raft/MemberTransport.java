@@ -8,6 +8,8 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.transport.Transport;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.raft.messages.MessageWriter;
+import io.windlass.kernel.raft.replica.Member;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

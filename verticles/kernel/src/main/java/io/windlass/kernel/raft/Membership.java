@@ -8,16 +8,16 @@ import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.kernel.raft.Envelope.Kind;
-import io.windlass.kernel.raft.ReplicaPlacement.Lead;
-import io.windlass.kernel.raft.ReplicaPlacement.Wanted;
-import java.util.ArrayList;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.messages.Envelope.Kind;
+import io.windlass.kernel.raft.replica.Member;
+import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Wanted;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -34,16 +34,13 @@ import java.util.function.LongSupplier;
  * <p>The old member is removed first because MicroRaft allows at most two learners; a node that
  * lost its disk repeatedly could otherwise never rejoin.
  *
- * <p>With a {@link ReplicaPlacement} the leader admits only wanted nodes, and removes the other
+ * <p>With a {@code ReplicaPlacement} the leader admits only wanted nodes, and removes the other
  * members once all wanted ones vote. A stale placement therefore costs a move, never a copy. See
  * {@link Departure} for the end of a removed member.
  *
  * <p>Used on the Raft loop.
  */
 final class Membership {
-
-    /** The maximum lag, in entries, at which a learner is promoted. */
-    private static final int LACKING_MAX = 100;
 
     private final String self;
     private final RaftSettings settings;
@@ -132,7 +129,7 @@ final class Membership {
             onDone.accept(true);
             return;
         }
-        RaftConsensus.watch(
+        RaftTasks.watch(
                 node.changeMembership(member.get(), MembershipChangeMode.REMOVE_MEMBER, members.getLogIndex())
                         .thenAccept(done -> remove(node, name, onDone)),
                 problem -> onDone.accept(false));
@@ -153,7 +150,7 @@ final class Membership {
     }
 
     private void inspect(RaftNode node, Consumer<RaftNodeReport> reader) {
-        RaftConsensus.watch(
+        RaftTasks.watch(
                 node.getReport().thenAccept(answer -> {
                     if (leadership.decides()) {
                         reader.accept(answer.getResult());
@@ -192,7 +189,7 @@ final class Membership {
             }
         } else if (!members.getMembers().contains(member)) {
             change(node, member, MembershipChangeMode.ADD_LEARNER);
-        } else if (!votes(members, member) && has >= members.getLogIndex() && isNear(report, member)) {
+        } else if (!votes(members, member) && has >= members.getLogIndex() && MemberProgress.isNear(report, member)) {
             change(node, member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
         }
     }
@@ -210,7 +207,7 @@ final class Membership {
             return;
         }
         inspect(node, report -> {
-            Lead lead = describe(report);
+            Lead lead = MemberProgress.describe(report);
             settings.placement().leads(Optional.of(lead));
             if (report.getStatus() == RaftNodeStatus.ACTIVE) {
                 settings.placement().wanted().ifPresent(wanted -> shed(node, report, wanted, lead));
@@ -223,21 +220,6 @@ final class Membership {
         });
     }
 
-    private static Lead describe(RaftNodeReport report) {
-        RaftGroupMembers members = report.getCommittedMembers();
-        long entries = Math.max(1, report.getLog().getLastLogOrSnapshotIndex());
-        List<String> voters = new ArrayList<>();
-        SortedMap<String, Integer> learners = new TreeMap<>();
-        for (RaftEndpoint member : members.getMembers()) {
-            if (votes(members, member)) {
-                voters.add(node(member));
-            } else {
-                learners.put(node(member), (int) (100 * matched(report, member) / entries));
-            }
-        }
-        return new Lead(report.getTerm().getTerm(), voters.stream().sorted().toList(), learners);
-    }
-
     /** Removes one member that is not wanted: learners first, then the furthest behind. */
     private void shed(RaftNode node, RaftNodeReport report, Wanted wanted, Lead lead) {
         RaftGroupMembers members = report.getCommittedMembers();
@@ -245,7 +227,7 @@ final class Membership {
                 .filter(one ->
                         !wanted.nodes().contains(node(one)) && !one.getId().equals(self))
                 .min(Comparator.<RaftEndpoint, Boolean>comparing(one -> votes(members, one))
-                        .thenComparingLong(one -> matched(report, one)));
+                        .thenComparingLong(one -> MemberProgress.matched(report, one)));
         boolean isReplaced = lead.voters().containsAll(wanted.nodes());
         if (surplus.isPresent()) {
             if (!votes(members, surplus.get()) || (isReplaced && worksWithout(report, surplus.get()))) {
@@ -261,24 +243,15 @@ final class Membership {
         Collection<RaftEndpoint> voters = report.getCommittedMembers().getVotingMembers();
         long followers = voters.stream()
                 .filter(one -> !one.equals(member) && !one.getId().equals(self))
-                .filter(one -> link.isReachable(node(one)) && isNear(report, one))
+                .filter(one -> link.isReachable(node(one)) && MemberProgress.isNear(report, one))
                 .count();
         return 1 + followers > (voters.size() - 1) / 2;
-    }
-
-    private static boolean isNear(RaftNodeReport report, RaftEndpoint member) {
-        long has = matched(report, member);
-        return has > 0 && report.getLog().getLastLogOrSnapshotIndex() - has <= LACKING_MAX;
-    }
-
-    private static long matched(RaftNodeReport report, RaftEndpoint member) {
-        return report.getLog().getFollowerMatchIndices().getOrDefault(member, 0L);
     }
 
     /** Requests a change. Failures are ignored, because the next period retries it. */
     private static void change(RaftNode node, RaftEndpoint member, MembershipChangeMode mode) {
         long asOf = node.getCommittedMembers().getLogIndex();
-        RaftConsensus.watch(node.changeMembership(member, mode, asOf), problem -> {});
+        RaftTasks.watch(node.changeMembership(member, mode, asOf), problem -> {});
     }
 
     private static boolean votes(RaftGroupMembers members, RaftEndpoint member) {

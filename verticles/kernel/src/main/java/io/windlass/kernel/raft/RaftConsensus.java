@@ -3,21 +3,22 @@ package io.windlass.kernel.raft;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.LogEnd;
-import io.windlass.kernel.log.LogFeed;
-import io.windlass.kernel.log.LogReader;
-import io.windlass.kernel.log.LogRecovery;
-import io.windlass.kernel.log.LogStart;
 import io.windlass.kernel.log.RaftRounds;
-import io.windlass.kernel.log.RoundLink;
 import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Consensus;
-import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.StartPoint;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.replica.DiskStep;
+import io.windlass.kernel.raft.replica.GroupMembers;
+import io.windlass.kernel.raft.replica.OpenFiles;
+import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.raft.replica.ReplicaFormat;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
+import io.windlass.kernel.raft.transfer.FileExchange;
+import io.windlass.kernel.raft.transfer.StateOffer;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -31,36 +32,21 @@ import java.util.function.Consumer;
 public final class RaftConsensus implements Consensus {
     private static final int OUTSTANDING_BLOCKS = 2;
 
-    /** More frames than a partition proposes before it learns that the disk is full. */
-    private static final int RESERVED_FRAMES = 3;
-
-    private static final long LOOK_NANOS = 250_000_000L;
-
-    /** The bytes written between two snapshot positions, which a restart reads again. */
-    private static final long SNAPSHOT_BYTES = 64L << 20;
-
-    /** Smaller segments get a position each, down to this size: a log ends before a position. */
-    private static final long SNAPSHOT_BYTES_MIN = 1L << 20;
-
     private final PartitionPorts world;
     private final RaftSettings settings;
     private final RaftTasks tasks;
-    private final RaftRounds rounds;
+    private final Library library;
     private final OpenFiles files = new OpenFiles();
     private Notices notices;
     private RaftRecovery recovery;
     private CommitHint hint;
     private FileExchange exchange;
-    private SegmentedLog log;
+    private LogSpace space;
     private Optional<Founding> founding = Optional.empty();
     private Optional<RaftMember> replica = Optional.empty();
     private String member = "";
     private long hintedIndex;
     private int outstanding;
-    private long snapshotAt;
-    private boolean roomy = true;
-    private DiskPressure pressure = DiskPressure.NONE;
-    private boolean looksAgain;
     private boolean readAll;
     private boolean failed;
     private volatile long lackedIndex = Long.MAX_VALUE;
@@ -76,9 +62,9 @@ public final class RaftConsensus implements Consensus {
     /** The same for a replica that shares its Raft loop, and the {@code rounds} on it, with others. */
     public RaftConsensus(PartitionPorts world, RaftSettings settings, RaftRounds rounds) {
         this.world = world;
-        this.rounds = rounds;
         this.settings = settings;
         this.tasks = new RaftTasks(world.raftLoop(), this::afterTasks);
+        this.library = new Library(world, settings, tasks, rounds);
     }
 
     @Override
@@ -170,41 +156,40 @@ public final class RaftConsensus implements Consensus {
         hint = files.add(CommitHint.open(world.disk(), directory));
         hintedIndex =
                 Math.max(from.index(), Math.max(hint.read(), record.newer().index()));
-        LogStart start = RaftRecovery.from(from, record.older());
-        LogRecovery reading = new LogRecovery(world.disk().waiting(), settings.log(), hintedIndex, start);
-        Tail tail = new Tail(files.add(new LogReader(world.disk(), settings.log())));
-        recovery = files.add(new RaftRecovery(reading, from, record.older(), tail, notices));
-        readOn(record, tail);
+        recovery = files.add(new RaftRecovery(library, files, hintedIndex, from, record.older(), notices));
+        readOn(record);
     }
 
     /** Reads blocks while the partition keeps up with them. */
-    private void readOn(ReplicaRecord record, Tail tail) throws IOException {
+    private void readOn(ReplicaRecord record) throws IOException {
         while (!readAll && outstanding < OUTSTANDING_BLOCKS) {
             readAll = !recovery.step();
             outstanding++;
-            notices.deliverThen(() -> tasks.enter(() -> orFail(() -> blockDone(record, tail))));
+            notices.deliverThen(() -> tasks.enter(() -> orFail(() -> blockDone(record))));
         }
     }
 
-    private void blockDone(ReplicaRecord record, Tail tail) throws IOException {
+    private void blockDone(ReplicaRecord record) throws IOException {
         outstanding--;
-        readOn(record, tail);
+        readOn(record);
         if (readAll && outstanding == 0) {
-            run(record, tail);
+            run(record);
         }
     }
 
-    private void run(ReplicaRecord record, Tail tail) throws IOException {
-        LogEnd end = recovery.end();
-        recovery.close();
-        log = files.add(new SegmentedLog(world.disk(), settings.log(), end, rounds.journal()));
-        tail.recovered(end.index());
-        tail.places(log::track);
-        LogFeed feed = files.add(new LogFeed(world.disk(), settings.log(), MessageWriter.FRAME_BYTES));
-        Library library = new Library(world, settings, tasks, rounds, new RoundLink(world.link(), rounds));
-        FrameStore store = new FrameStore(library, notices, log, tail, record, this::applied, this::fail);
+    private void run(ReplicaRecord record) throws IOException {
+        SegmentedLog log = recovery.finish();
+        space = new LogSpace(library, log, notices);
+        FrameStore store = new FrameStore(library, notices, log, recovery.tail(), record, this::applied, this::fail);
         notices.add(Listener::recovered);
-        RaftMember running = new RaftMember(library, store, tail, feed, new Leadership(notices), notices, this::fail);
+        RaftMember running = new RaftMember(
+                library,
+                store,
+                recovery.tail(),
+                files.add(library.newFeed()),
+                new Leadership(notices),
+                notices,
+                this::fail);
         Founding begin = new Founding(
                 member, settings, world.link(), tasks, founders -> orFail(() -> founded(store, running, founders)));
         founding = Optional.of(begin);
@@ -256,30 +241,27 @@ public final class RaftConsensus implements Consensus {
     }
 
     private void copied(StateOffer offer) {
-        tasks.enter(() -> orFail(() -> exchange.adopt(offer, replica.orElseThrow())));
+        tasks.enter(() -> orFail(() -> adopt(offer, replica.orElseThrow())));
+    }
+
+    /** A log that has the copy's last entry by now stays: a leader may count on later entries (Raft, section 7). */
+    private void adopt(StateOffer offer, RaftMember running) throws IOException {
+        if (running.has(offer.index(), offer.term())) {
+            exchange.discardCopy();
+        } else {
+            exchange.adopt(offer, running.record());
+        }
     }
 
     private long applied() {
         return replica.map(RaftMember::appliedIndex).orElse(0L);
     }
 
-    /**
-     * Passes a failure of {@code future} to {@code onProblem}. Successes are reported by the state
-     * machine.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    static void watch(CompletableFuture<?> future, Consumer<Throwable> onProblem) {
-        future.exceptionally(problem -> {
-            onProblem.accept(problem);
-            return null;
-        });
-    }
-
     private void afterTasks() {
         if (replica.isPresent() && !failed) {
             replica.get().look();
             lackedIndex = replica.get().lackedIndex();
-            orFail(this::look);
+            orFail(() -> space.look(replica.get()));
         }
         if (applied() > hintedIndex && !failed) {
             hintedIndex = applied();
@@ -288,39 +270,6 @@ public final class RaftConsensus implements Consensus {
         if (notices != null) {
             notices.deliver();
         }
-    }
-
-    /** Reserves disk space for frames in flight, and takes a Raft snapshot when one is due. */
-    private void look() throws IOException {
-        boolean enough = log.hasRoom(RESERVED_FRAMES * settings.log().frameBytesMax());
-        if (enough != roomy) {
-            roomy = enough;
-            notices.add(listener -> listener.room(enough));
-        }
-        DiskPressure now = pressure();
-        if (now != pressure) {
-            pressure = now;
-            notices.add(listener -> listener.pressure(now));
-        }
-        if ((!enough || now != DiskPressure.NONE) && !looksAgain) {
-            looksAgain = true;
-            tasks.after(LOOK_NANOS, () -> looksAgain = false);
-        }
-        long interval = Math.max(SNAPSHOT_BYTES_MIN, settings.log().segmentBytes());
-        if (log.written() - snapshotAt >= Math.min(SNAPSHOT_BYTES, interval)) {
-            snapshotAt = log.written();
-            replica.get().mark();
-        }
-    }
-
-    /**
-     * Preallocated space is the log's own, so the wallet uses it however full the disk is. One
-     * frame of it stays for commands that free room.
-     */
-    private DiskPressure pressure() throws IOException {
-        DiskPressure ofDisk = world.disk().pressure();
-        long needed = (RESERVED_FRAMES + 1L) * settings.log().frameBytesMax();
-        return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed ? DiskPressure.HIGH : ofDisk;
     }
 
     private void fail(Throwable reason) {
@@ -334,24 +283,12 @@ public final class RaftConsensus implements Consensus {
         Optional<Long> damaged = cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
         if (damaged.isPresent() && settings.nodes().size() > 1) {
             replica.ifPresent(any -> notices.add(Listener::refused));
-            notices.add(listener -> repairThenFail(damaged.get(), cause, listener));
+            notices.add(listener -> new FileExchange(member, world, settings, offer -> {})
+                    .repairAlone(damaged.get(), hintedIndex, cause, listener::failed));
         } else {
             notices.add(listener -> listener.failed(cause));
         }
         notices.deliver();
-    }
-
-    /**
-     * Damage has stopped the member: after a repair it can start again. On the partition's loop.
-     */
-    private void repairThenFail(long segment, Throwable damage, Listener listener) {
-        FileExchange last = new FileExchange(member, world, settings, offer -> {});
-        last.listenAlone(hintedIndex);
-        last.repair(segment, hintedIndex, isRepaired -> {
-            last.close();
-            world.link().close();
-            listener.failed(isRepaired ? new FilesReplacedException("it has repaired its log") : damage);
-        });
     }
 
     private void orFail(DiskStep step) {

@@ -1,9 +1,6 @@
 package io.windlass.kernel.raft;
 
 import io.microraft.RaftNode;
-import io.microraft.exception.CannotReplicateException;
-import io.microraft.exception.IndeterminateStateException;
-import io.microraft.exception.NotLeaderException;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
@@ -12,6 +9,14 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.log.FrameGate;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.ports.Consensus.Proposal;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.messages.FrameOperation;
+import io.windlass.kernel.raft.messages.MessageReader;
+import io.windlass.kernel.raft.messages.MessageWriter;
+import io.windlass.kernel.raft.messages.Tail;
+import io.windlass.kernel.raft.replica.Member;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
+import io.windlass.kernel.raft.transfer.CommittedEnd;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +28,6 @@ import java.util.function.Consumer;
  * <p>Used on the Raft loop.
  */
 final class RaftMember {
-    private static final long RESUME_NANOS = 10_000_000L;
     private static final long HOLD_NANOS = 2_000_000L;
 
     /** Limits holding an append to a fifth of the leader timeout. */
@@ -39,6 +43,7 @@ final class RaftMember {
     private final Membership membership;
     private final Departure departure;
     private final HandOver handOver;
+    private final Proposer proposer;
     private final Clocks clocks;
     private final Digests digests;
     private final SilentLeader silentLeader;
@@ -84,7 +89,8 @@ final class RaftMember {
                 this::appliedIndex,
                 () -> handOver(Optional.empty()));
         this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
-        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, this::resume);
+        this.proposer = new Proposer(() -> node, leadership, library.tasks(), onError);
+        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, proposer::resume);
         this.digests = library.digests(store.saved().member());
 
         this.emptyAppends = new EmptyAppends(library.tasks());
@@ -105,7 +111,7 @@ final class RaftMember {
                 library.link(), writer, supply, appends, emptyAppends, clocks, silentLeader, onError);
         node = library.node(
                 record, tail.entries(record.founders().index()), machine, store, transport, leadership::heard);
-        RaftConsensus.watch(node.start(), onError);
+        RaftTasks.watch(node.start(), onError);
         membership.ask(node);
     }
 
@@ -141,7 +147,7 @@ final class RaftMember {
     void propose(int term, Proposal events, boolean hasQueued) {
         emptyAppends.proposed(hasQueued);
         if (leadership.takesProposals()) {
-            append(FrameOperation.events(term, events));
+            proposer.append(FrameOperation.events(term, events));
         }
     }
 
@@ -187,7 +193,7 @@ final class RaftMember {
 
     /** Takes a Raft snapshot at the current position. */
     void mark() {
-        RaftConsensus.watch(node.takeSnapshot(), problem -> {});
+        RaftTasks.watch(node.takeSnapshot(), problem -> {});
         try {
             // An open segment would keep its space after it is deleted.
             feed.close();
@@ -298,27 +304,7 @@ final class RaftMember {
     }
 
     private void startAgain() {
-        RaftConsensus.watch(node.terminate(), onError);
+        RaftTasks.watch(node.terminate(), onError);
         library.tasks().execute(() -> start(machine.appliedIndex()));
-    }
-
-    private void append(FrameOperation frame) {
-        RaftConsensus.watch(node.replicate(frame), this::refuseIf);
-    }
-
-    private void refuseIf(Throwable problem) {
-        if (problem instanceof NotLeaderException || problem instanceof CannotReplicateException) {
-            leadership.refused();
-            library.tasks().after(RESUME_NANOS, this::resume);
-        } else if (!(problem instanceof IndeterminateStateException)) {
-            onError.accept(problem);
-        }
-    }
-
-    /** After a refusal, appends a new first entry so that the leader can resume deciding. */
-    private void resume() {
-        if (leadership.leads() && !leadership.decides()) {
-            append(leadership.begin());
-        }
     }
 }

@@ -3,11 +3,18 @@ package io.windlass.kernel.raft;
 import io.windlass.kernel.log.FrameGate;
 import io.windlass.kernel.log.LogEnd;
 import io.windlass.kernel.log.LogFrameHeader;
+import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogRecovery;
 import io.windlass.kernel.log.LogStart;
+import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Consensus.Proposal;
+import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.StartPoint;
+import io.windlass.kernel.raft.messages.FrameOperation;
+import io.windlass.kernel.raft.messages.Tail;
+import io.windlass.kernel.raft.replica.LogPosition;
+import io.windlass.kernel.raft.replica.OpenFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +25,8 @@ import java.util.ArrayDeque;
  * for the library.
  */
 final class RaftRecovery implements Closeable {
+    private final Library library;
+    private final OpenFiles files;
     private final LogRecovery log;
     private final Notices notices;
     private final LogPosition start;
@@ -32,15 +41,19 @@ final class RaftRecovery implements Closeable {
     /**
      * @param known what the partition has already; at or below the newest commit index
      * @param start the snapshot position the library will start from
-     * @param tail receives the entries after that position
      */
-    RaftRecovery(LogRecovery log, StartPoint known, LogPosition start, Tail tail, Notices notices) {
-        this.log = log;
+    RaftRecovery(
+            Library library, OpenFiles files, long commitIndex, StartPoint known, LogPosition start, Notices notices)
+            throws IOException {
+        Disk disk = library.world().disk();
+        this.library = library;
+        this.files = files;
+        this.log = new LogRecovery(disk.waiting(), library.settings().log(), commitIndex, from(known, start));
         this.known = known;
         this.gate = new FrameGate(known.sequence() + 1);
         this.deliveredIndex = known.index();
         this.start = start;
-        this.tail = tail;
+        this.tail = new Tail(files.add(new LogReader(disk, library.settings().log())));
         this.notices = notices;
     }
 
@@ -48,7 +61,7 @@ final class RaftRecovery implements Closeable {
      * Finds the place from which the log has to be read, so that the library and the partition get
      * all of it.
      */
-    static LogStart from(StartPoint known, LogPosition start) {
+    private static LogStart from(StartPoint known, LogPosition start) {
         FrameLocation place = known.place();
         if (known.index() == 0) {
             return LogStart.BEGINNING;
@@ -72,9 +85,23 @@ final class RaftRecovery implements Closeable {
         return more;
     }
 
-    /** The log's end, once {@link #step} has returned false. */
-    LogEnd end() throws IOException {
-        return log.end();
+    /** Opens the log for writing, once {@link #step} has returned false. */
+    SegmentedLog finish() throws IOException {
+        LogEnd end = log.end();
+        close();
+        SegmentedLog opened = files.add(new SegmentedLog(
+                library.world().disk(),
+                library.settings().log(),
+                end,
+                library.rounds().journal()));
+        tail.recovered(end.index());
+        tail.places(opened::track);
+        return opened;
+    }
+
+    /** The entries after the snapshot position. */
+    Tail tail() {
+        return tail;
     }
 
     /** Entries up to this index have been delivered. */

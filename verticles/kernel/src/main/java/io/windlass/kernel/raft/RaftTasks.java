@@ -6,7 +6,9 @@ import io.windlass.kernel.ports.Loop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Runs the library's tasks on the Raft loop. Tasks submitted during another task run right after
@@ -109,5 +111,17 @@ final class RaftTasks implements RaftNodeExecutor {
         if (!stopped && !isPaused) {
             afterTasks.run();
         }
+    }
+
+    /**
+     * Passes a failure of {@code future} to {@code onProblem}. Successes are reported by the state
+     * machine.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    static void watch(CompletableFuture<?> future, Consumer<Throwable> onProblem) {
+        future.exceptionally(problem -> {
+            onProblem.accept(problem);
+            return null;
+        });
     }
 }

@@ -2,7 +2,7 @@ package io.windlass.kernel.raft;
 
 /**
  * The group has committed the removal of a replica, and will never count on it again. The replica
- * has stopped, and {@link ReplicaFiles#delete} may follow.
+ * has stopped, and {@code ReplicaFiles.delete} may follow.
  */
 public final class ReplicaRemovedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

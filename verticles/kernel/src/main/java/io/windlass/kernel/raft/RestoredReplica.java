@@ -7,6 +7,10 @@ import io.microraft.model.impl.persistence.DefaultRaftTermPersistentStateOrBuild
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.SnapshotEntry;
 import io.microraft.persistence.RestoredRaftState;
+import io.windlass.kernel.raft.replica.GroupMembers;
+import io.windlass.kernel.raft.replica.LogPosition;
+import io.windlass.kernel.raft.replica.Member;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
 import java.util.List;
 
 /** The state of a replica at its start, in the library's types. */

@@ -8,6 +8,11 @@ import io.microraft.model.message.InstallSnapshotRequest;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogFeed.Frames;
 import io.windlass.kernel.ports.StoredFileException;
+import io.windlass.kernel.raft.messages.AppendHead;
+import io.windlass.kernel.raft.messages.Envelope;
+import io.windlass.kernel.raft.messages.MessageWriter;
+import io.windlass.kernel.raft.messages.Tail;
+import io.windlass.kernel.raft.replica.Member;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +29,7 @@ import java.util.function.Predicate;
  * everywhere, so MicroRaft receives this as a successful append up to that index.
  *
  * <p>Where the log ends, a member may lack what has gone. It is told so (EXPIRED, and the newest
- * index that it has), and begins a {@link StateTransfer}.
+ * index that it has), and begins a {@code StateTransfer}.
  *
  * <p>Used on the Raft loop.
  */

@@ -1,9 +1,9 @@
 /**
  * Consensus by MicroRaft 0.7 behind the port {@link io.windlass.kernel.ports.Consensus}; no other
- * package names the library.
+ * package but those below it names the library.
  *
  * <pre>
- *   RaftConsensus   recovers the log, founds the group (Founding), keeps space
+ *   RaftConsensus   recovers the log, founds the group (Founding), keeps space (LogSpace)
  *     RaftMember    the library's node and what it is lent; can be started again in place
  *       FrameStore, Tail     its entries: frames of the log, the newest ones at hand
  *       FrameMachine         tells the partition what commits; Leadership: who decides

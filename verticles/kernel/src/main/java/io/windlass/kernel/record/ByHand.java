@@ -3,6 +3,9 @@ package io.windlass.kernel.record;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.words.RowPlace;
+import io.windlass.kernel.record.words.RowReader;
+import io.windlass.kernel.record.words.RowWriter;
 import java.lang.invoke.MethodHandle;
 import java.util.Optional;
 

@@ -2,6 +2,9 @@ package io.windlass.kernel.record;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.words.RowPlace;
+import io.windlass.kernel.record.words.RowReader;
+import io.windlass.kernel.record.words.RowWriter;
 
 /** The codec of one kind of value: encodes it as bytes in messages and as words in rows. */
 interface Kind {

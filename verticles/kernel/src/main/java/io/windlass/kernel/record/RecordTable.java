@@ -4,14 +4,15 @@ import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.words.RowPlace;
+import io.windlass.kernel.record.words.RowReader;
+import io.windlass.kernel.record.words.RowWriter;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -142,13 +143,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
      * owners} that does. Their memory counts for that tenant.
      */
     public <O> RecordTable<K, R> ownedBy(RecordTable<?, O> owners, ToIntFunction<O> number, ToIntFunction<R> owner) {
-        tenants = Optional.of(cut -> {
-            Map<Integer, Integer> byNumber = new HashMap<>();
-            owners.forEach(
-                    cut,
-                    one -> byNumber.put(number.applyAsInt(one), Tenants.of(one).orElseThrow()));
-            return one -> byNumber.get(owner.applyAsInt(one));
-        });
+        tenants = Optional.of(cut -> Tenants.ofOwners(cut, owners, number).compose(owner::applyAsInt));
         return this;
     }
 
@@ -219,7 +214,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     /** The key of a row in the table. */
-    Key key(K value) {
+    public Key key(K value) {
         long[] parts = new long[KEY_WORDS_MAX];
         if (isHashed) {
             Sink sink = new Sink(64);
@@ -231,7 +226,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     @SuppressWarnings("unchecked")
-    K keyOf(R record) {
+    public K keyOf(R record) {
         return (K) row.components().get(0).of(record);
     }
 
@@ -251,7 +246,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     /** The oldest format that holds all values of a row. */
-    int formatOf(R record) {
+    public int formatOf(R record) {
         int last = row.components().size() - 1;
         while (since(last) > 1 && row.components().get(last).isDefaultIn(record)) {
             last--;
@@ -260,7 +255,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     /** Writes the components that {@code format} has, as messages do. */
-    void encode(R record, int format, Sink sink) {
+    public void encode(R record, int format, Sink sink) {
         for (Component component : row.components()) {
             if (component.since() <= format) {
                 component.kind().write(component.of(record), sink);
@@ -270,7 +265,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
 
     /** Reads what {@link #encode} wrote. */
     @SuppressWarnings("unchecked")
-    R decode(Source source, int format) {
+    public R decode(Source source, int format) {
         return (R) row.read(source, format);
     }
 

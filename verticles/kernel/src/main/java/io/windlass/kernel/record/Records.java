@@ -53,7 +53,7 @@ public final class Records<K, R> {
         return rows.contains(found) || archived(key, found).isPresent();
     }
 
-    /** Whether there is a row with a key, and it is not in a {@link RecordArchive}. */
+    /** Whether there is a row with a key, and it is not in a {@code RecordArchive}. */
     public boolean isInMemory(K key) {
         return rows.contains(table.key(key));
     }
@@ -138,7 +138,7 @@ public final class Records<K, R> {
         return table.record(words, texts::get);
     }
 
-    Optional<R> inMemory(Key key) {
+    public Optional<R> inMemory(Key key) {
         return rows.find(key).map(words -> table.record(words, texts::get));
     }
 
@@ -153,24 +153,24 @@ public final class Records<K, R> {
         }
     }
 
-    void addLoader(Consumer<K> loader) {
+    public void addLoader(Consumer<K> loader) {
         loaders.add(loader);
     }
 
     /** Shows an archived row to the present reader. */
-    void lend(R row) {
+    public void lend(R row) {
         loaded.put(table.key(table.keyOf(row)), row);
     }
 
-    void forgetLoaded() {
+    public void forgetLoaded() {
         loaded.clear();
     }
 
-    RecordTable<K, R> table() {
+    public RecordTable<K, R> table() {
         return table;
     }
 
-    Rows<long[]> rows() {
+    public Rows<long[]> rows() {
         return rows;
     }
 

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.partition.node.PartitionObserver;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

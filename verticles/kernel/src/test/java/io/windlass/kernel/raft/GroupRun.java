@@ -2,6 +2,9 @@ package io.windlass.kernel.raft;
 
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.raft.replica.ReplicaPlacement;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,6 +3,8 @@ package io.windlass.kernel.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.kernel.raft.messages.AppendHead;
+import io.windlass.kernel.raft.messages.Envelope;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

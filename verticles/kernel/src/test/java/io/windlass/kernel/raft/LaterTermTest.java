@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.windlass.kernel.raft.replica.Member;
 import org.junit.jupiter.api.Test;
 
 class LaterTermTest {

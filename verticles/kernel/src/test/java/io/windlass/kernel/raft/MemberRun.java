@@ -10,6 +10,7 @@ import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.ports.StartPoint;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.raft.replica.GroupMembers;
+import io.windlass.kernel.raft.replica.LogPosition;
+import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.raft.replica.ReplicaRecord;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Operation;
 import java.io.IOException;

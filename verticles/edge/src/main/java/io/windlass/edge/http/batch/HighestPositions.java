@@ -1,8 +1,8 @@
 package io.windlass.edge.http.batch;
 
 import io.windlass.kernel.packed.ItemOutcomes;
-import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.events.Position;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

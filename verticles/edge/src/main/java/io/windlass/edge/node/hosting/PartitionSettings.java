@@ -1,8 +1,8 @@
 package io.windlass.edge.node.hosting;
 
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.partition.Limits;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.util.List;
 
 /**

@@ -9,7 +9,7 @@ import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftConsensus;
-import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.raft.replica.RaftSettings;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

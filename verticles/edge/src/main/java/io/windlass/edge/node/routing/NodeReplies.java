@@ -4,9 +4,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.events.Position;
 import java.util.Collections;
 import java.util.List;
 

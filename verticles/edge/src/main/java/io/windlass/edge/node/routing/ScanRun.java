@@ -8,8 +8,8 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
-import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -91,7 +91,7 @@ final class ScanRun {
         Mailbox<Runnable> home = questions.callers().home();
         BiConsumer<Cut, Moment> onCut =
                 (cut, moment) -> home.put(() -> read(questions.vertx(), survey, cut, moment, way));
-        Consumer<Partition> freeze = rows -> way.attempt(() -> rows.cut(onCut));
+        Consumer<Partition> freeze = rows -> way.attempt(() -> onCut.accept(rows.cut(), rows.committed()));
         if (!partition.read(
                 freshness, here -> here.ifPresentOrElse(freeze, () -> way.accept(failed(NodeReplies.behind()))))) {
             way.accept(failed(NodeReplies.full()));

@@ -1,8 +1,8 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.kernel.effect.Retry;
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;

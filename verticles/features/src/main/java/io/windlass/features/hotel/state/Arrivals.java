@@ -1,10 +1,10 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.features.hotel.state.Reservation.Status;
-import io.windlass.kernel.record.ArchivedIndex;
-import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.ArchivedIndex;
+import io.windlass.kernel.record.archive.RecordArchive;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

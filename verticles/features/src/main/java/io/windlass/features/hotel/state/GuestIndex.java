@@ -1,10 +1,10 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.kernel.record.ArchivedIndex;
-import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.ArchivedIndex;
+import io.windlass.kernel.record.archive.RecordArchive;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

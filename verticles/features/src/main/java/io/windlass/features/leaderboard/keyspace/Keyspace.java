@@ -1,11 +1,11 @@
 package io.windlass.features.leaderboard.keyspace;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;

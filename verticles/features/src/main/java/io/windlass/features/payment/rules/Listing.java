@@ -3,7 +3,7 @@ package io.windlass.features.payment.rules;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.archive.GroupIndex;
 import java.util.List;
 import java.util.Optional;
 

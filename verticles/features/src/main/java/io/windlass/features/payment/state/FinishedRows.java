@@ -1,9 +1,9 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.BundleKind;
-import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.BundleKind;
+import io.windlass.kernel.record.archive.RecordArchive;
 import java.util.List;
 import java.util.Optional;
 

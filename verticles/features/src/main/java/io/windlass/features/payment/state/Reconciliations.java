@@ -1,8 +1,8 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 

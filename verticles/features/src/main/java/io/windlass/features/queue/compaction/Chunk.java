@@ -3,9 +3,9 @@ package io.windlass.features.queue.compaction;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.EmptyBatches;
 import io.windlass.features.queue.batch.LoggedBatch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Compactions;
-import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 

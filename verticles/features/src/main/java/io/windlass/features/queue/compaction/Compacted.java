@@ -1,9 +1,9 @@
 package io.windlass.features.queue.compaction;
 
 import io.windlass.features.queue.batch.LoggedBatch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.topics.BatchEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

@@ -1,11 +1,11 @@
 package io.windlass.features.queue.compaction;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Compaction;
-import io.windlass.features.queue.state.TopicConfig;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.spi.queue.Unpacker;

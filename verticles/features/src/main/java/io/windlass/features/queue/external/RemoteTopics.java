@@ -2,9 +2,9 @@ package io.windlass.features.queue.external;
 
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicConfig;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.topics.ConfiguredTopic;
 import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.features.queue.topics.PutTopic;

@@ -2,11 +2,11 @@ package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

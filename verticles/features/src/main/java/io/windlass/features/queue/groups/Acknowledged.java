@@ -1,12 +1,12 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;

@@ -2,10 +2,10 @@ package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 

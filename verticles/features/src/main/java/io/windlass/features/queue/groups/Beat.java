@@ -1,10 +1,10 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

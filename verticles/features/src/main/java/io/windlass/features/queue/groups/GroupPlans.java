@@ -1,13 +1,13 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.SpreadTopics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;

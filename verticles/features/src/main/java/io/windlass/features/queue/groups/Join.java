@@ -1,14 +1,14 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
-import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
-import io.windlass.features.queue.state.Protocols;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Protocols;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
@@ -153,7 +153,7 @@ public record Join(
     private boolean isKnown(Group found, GroupMember before, Topics state) {
         boolean isSame = before.protocols().equals(protocols);
         if (isByHttp()) {
-            return isSame && found.isShared(state);
+            return isSame && found.isShared(state.changes());
         }
         int generation = found.state().generation();
         return isSame

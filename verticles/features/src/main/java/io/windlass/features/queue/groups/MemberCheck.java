@@ -1,8 +1,8 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.membership.Group;
 import java.util.Optional;
 
 /** Validates the member id and generation of group requests. */

@@ -1,10 +1,10 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Message;

@@ -1,15 +1,15 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.Assignment;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Sharing;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

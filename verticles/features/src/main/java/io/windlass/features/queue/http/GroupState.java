@@ -1,6 +1,6 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.spi.queue.Broker;

@@ -2,13 +2,13 @@ package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.state.DeliverableRange;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.Sharing;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;

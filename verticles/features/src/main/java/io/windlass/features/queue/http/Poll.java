@@ -5,15 +5,15 @@ import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.groups.Take;
-import io.windlass.features.queue.state.Assignment;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Sharing;
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -81,7 +81,7 @@ public final class Poll {
                         .filter(rows.spreads::isHome)
                         .ifPresent(topic -> sizes.put(name, topic.terms().partitions()));
             }
-            return new Standing(group, rows.readers.member(group, member), group.isShared(rows), sizes);
+            return new Standing(group, rows.readers.member(group, member), group.isShared(rows.changes()), sizes);
         }
     }
 

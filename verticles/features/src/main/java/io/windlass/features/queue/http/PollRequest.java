@@ -1,11 +1,11 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.groups.Join;
-import io.windlass.features.queue.state.Assignment;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
-import io.windlass.features.queue.state.Sharing;
-import io.windlass.features.queue.state.TopicSizes;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.membership.TopicSizes;
 import io.windlass.kernel.record.Property;
 import java.util.List;
 import java.util.Map;

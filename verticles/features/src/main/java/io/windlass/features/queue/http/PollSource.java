@@ -1,9 +1,9 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.groups.NoteKeys;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.spi.queue.Broker;

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;

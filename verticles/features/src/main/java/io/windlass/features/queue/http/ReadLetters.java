@@ -1,11 +1,11 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.DeadLetter;
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.features.queue.state.BatchLocation;
+import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;

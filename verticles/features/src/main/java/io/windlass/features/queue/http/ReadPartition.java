@@ -1,10 +1,10 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.features.queue.topics.TimeSearch;
 import io.windlass.kernel.answer.Answer;

@@ -1,6 +1,6 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.charset.StandardCharsets;

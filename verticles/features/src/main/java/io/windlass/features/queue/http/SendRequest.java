@@ -2,8 +2,8 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;

@@ -1,11 +1,11 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.Assignment;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;

@@ -5,9 +5,9 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 import static io.windlass.kernel.record.RecordEndpoint.get;
 
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.ConfiguredTopic;
 import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.features.queue.topics.RemoveTopic;

@@ -1,9 +1,9 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicConfig;
-import io.windlass.features.queue.state.TopicSetting;
-import io.windlass.features.queue.state.TopicSettings;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicSetting;
+import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.features.queue.topics.ConfigType;
 import io.windlass.features.queue.topics.PutTopic;
 import io.windlass.features.queue.topics.TopicChange;

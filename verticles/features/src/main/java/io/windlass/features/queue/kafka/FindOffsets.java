@@ -2,8 +2,8 @@ package io.windlass.features.queue.kafka;
 
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.TimeSearch;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;

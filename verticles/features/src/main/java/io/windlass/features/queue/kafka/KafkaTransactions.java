@@ -1,11 +1,11 @@
 package io.windlass.features.queue.kafka;
 
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Enlistment;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.Transaction;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.transactions.CoordinatorCommand;
 import io.windlass.features.queue.transactions.TransactionPlans;
 import io.windlass.kernel.answer.Answer;

@@ -1,5 +1,7 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;

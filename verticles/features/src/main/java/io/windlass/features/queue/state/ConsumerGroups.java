@@ -1,6 +1,14 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.membership.Assignment;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.features.queue.state.membership.Protocols;
+import io.windlass.features.queue.state.membership.StickyAssignor;
+import io.windlass.features.queue.state.membership.TopicSizes;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;

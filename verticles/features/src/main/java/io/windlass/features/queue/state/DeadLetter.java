@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.RecordTable;
 
 /**
@@ -22,7 +23,7 @@ public record DeadLetter(
     private static final int NUMBER_BITS = 32;
     private static final long NUMBERS = (1L << NUMBER_BITS) - 1;
 
-    /** Identifies a dead letter by group ({@link Group.Id#code}) and message position. */
+    /** Identifies a dead letter by group ({@code Group.Id.code}) and message position. */
     public record Id(Id128 group, int topic, int partition, long offset) {
         public Progress.Id progress() {
             return new Progress.Id(group, topic, partition);

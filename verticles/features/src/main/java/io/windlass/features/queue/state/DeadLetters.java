@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;

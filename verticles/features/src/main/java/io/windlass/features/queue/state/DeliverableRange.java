@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;

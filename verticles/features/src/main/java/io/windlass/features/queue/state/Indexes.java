@@ -1,6 +1,13 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.index.BatchLocations;
+import io.windlass.features.queue.state.index.IndexNode;
+import io.windlass.features.queue.state.index.IndexPage;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.index.StoredIndex;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.table.TableSource;

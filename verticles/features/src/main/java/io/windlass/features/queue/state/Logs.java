@@ -1,5 +1,7 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;

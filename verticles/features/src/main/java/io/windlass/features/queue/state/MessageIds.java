@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Deadlines;

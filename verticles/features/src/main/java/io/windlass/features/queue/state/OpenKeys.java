@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
 import java.util.List;

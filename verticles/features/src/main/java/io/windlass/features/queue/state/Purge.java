@@ -1,5 +1,7 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordTable;
 
 /**

@@ -1,5 +1,8 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,5 +1,12 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.index.EventRanges;
+import io.windlass.features.queue.state.index.IndexNode;
+import io.windlass.features.queue.state.index.IndexPage;
+import io.windlass.features.queue.state.index.StoredIndex;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.table.Cut;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;

@@ -1,6 +1,9 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.spi.queue.Broker;

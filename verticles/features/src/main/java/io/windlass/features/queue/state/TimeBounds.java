@@ -1,5 +1,9 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.index.IndexNode;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;

@@ -1,6 +1,15 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.index.BatchLocations;
+import io.windlass.features.queue.state.index.IndexPage;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.index.StoredIndex;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicConfigs;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.spi.queue.Broker;
@@ -127,7 +136,7 @@ public final class Topics {
     }
 
     /** A version that increases when a topic is created, deleted or given more partitions. */
-    long changes() {
+    public long changes() {
         return count(Counter.CHANGES);
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;

@@ -2,6 +2,10 @@ package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;

@@ -1,9 +1,9 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.batch.LoggedBatch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.RetainedMessages;
+import io.windlass.features.queue.state.topic.BatchLocation;
 import java.util.List;
 
 /** An event, other than a send, that holds the only copy of some batches. */

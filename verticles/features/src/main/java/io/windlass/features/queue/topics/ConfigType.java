@@ -1,7 +1,7 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.TopicConfig;
-import io.windlass.features.queue.state.TopicSetting;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;

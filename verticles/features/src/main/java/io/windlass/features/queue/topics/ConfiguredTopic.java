@@ -1,9 +1,9 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicConfig;
-import io.windlass.features.queue.state.TopicSettings;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;

@@ -1,12 +1,12 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;

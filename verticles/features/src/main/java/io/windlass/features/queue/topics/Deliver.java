@@ -2,8 +2,8 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;

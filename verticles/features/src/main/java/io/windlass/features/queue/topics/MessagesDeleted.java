@@ -1,10 +1,10 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.Purge;
 import io.windlass.features.queue.state.QueueEvent;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

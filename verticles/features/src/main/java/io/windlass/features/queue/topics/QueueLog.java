@@ -2,9 +2,9 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.features.queue.batch.LoggedBatch;
-import io.windlass.features.queue.state.BatchLocation;
-import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.IndexNode;
+import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.ports.MappingLease;

@@ -2,8 +2,8 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.record.Message;

@@ -2,14 +2,14 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SentId;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicConfig;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.RowLookup;

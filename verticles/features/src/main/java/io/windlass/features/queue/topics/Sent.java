@@ -1,13 +1,13 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.SentId;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Result;

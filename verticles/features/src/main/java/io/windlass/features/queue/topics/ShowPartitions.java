@@ -1,10 +1,10 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.SpreadTopics;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;

@@ -2,11 +2,11 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.LoggedBatch;
-import io.windlass.features.queue.state.BatchLocation;
-import io.windlass.features.queue.state.LaneIndex;
 import io.windlass.features.queue.state.TimeBounds;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;

@@ -1,9 +1,9 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicSetting;
-import io.windlass.features.queue.state.TopicSettings;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicSetting;
+import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;

@@ -1,9 +1,9 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueEvent;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicConfig;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;

@@ -2,8 +2,8 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Spreads;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;

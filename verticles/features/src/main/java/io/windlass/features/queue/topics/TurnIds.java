@@ -1,8 +1,8 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

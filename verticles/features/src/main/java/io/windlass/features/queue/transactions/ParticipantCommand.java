@@ -2,13 +2,13 @@ package io.windlass.features.queue.transactions;
 
 import io.windlass.features.queue.state.Enlistment;
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.Transaction;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;

@@ -1,13 +1,13 @@
 package io.windlass.features.queue.transactions;
 
 import io.windlass.features.queue.state.Enlistment;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.Transaction;
 import io.windlass.features.queue.state.Transaction.Session;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Plan;

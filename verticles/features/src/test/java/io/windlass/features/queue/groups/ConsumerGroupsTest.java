@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
-import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batches;
-import io.windlass.features.queue.state.Topic;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;

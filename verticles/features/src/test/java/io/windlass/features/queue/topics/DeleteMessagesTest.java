@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.Batches;
-import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.spi.queue.Broker;
 import java.time.Duration;

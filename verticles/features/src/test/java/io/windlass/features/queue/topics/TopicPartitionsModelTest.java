@@ -3,12 +3,12 @@ package io.windlass.features.queue.topics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.features.queue.state.BatchLocation;
-import io.windlass.features.queue.state.IndexNode;
-import io.windlass.features.queue.state.LaneIndex;
-import io.windlass.features.queue.state.Topic;
-import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.IndexNode;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;

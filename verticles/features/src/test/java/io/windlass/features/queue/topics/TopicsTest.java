@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
-import io.windlass.features.queue.state.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,203 @@
+package io.windlass.features.queue.state.topic;
+
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.spi.queue.TopicCatalog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A setting of topics, under Kafka's name. A value is obeyed or refused, except where {@link
+ * #isIgnoredAtCreation}.
+ *
+ * @param usual the default value
+ * @param isForHttp whether it changes what the queue does. The others are taken from Kafka's
+ *     clients only, with values that are true of the queue anyway
+ */
+public record TopicSetting(String name, String usual, SettingValues values, boolean isForHttp, String about) {
+    private static final String NEVER = Long.toString(Long.MAX_VALUE);
+
+    public static final TopicSetting RETENTION_MILLIS = obeyed(
+            "retention.ms",
+            Long.toString(Topic.Retention.USUAL.millis()),
+            SettingValues.longs(-1),
+            "The time for which a message is kept after its arrival; -1 for ever.");
+    public static final TopicSetting RETENTION_BYTES = obeyed(
+            "retention.bytes",
+            "-1",
+            SettingValues.longs(Long.MIN_VALUE),
+            "The bytes that each partition keeps; -1 for no limit.");
+    static final TopicSetting CLEANUP_POLICY = obeyed(
+            "cleanup.policy",
+            "delete",
+            SettingValues.someOf("compact", "delete"),
+            "With delete the retention applies; compact keeps the newest of each key.");
+    static final TopicSetting DELETE_RETENTION = obeyed(
+            "delete.retention.ms",
+            "86400000",
+            SettingValues.longs(0),
+            "The time for which compaction keeps a tombstone.");
+    static final TopicSetting MIN_LAG = obeyed(
+            "min.compaction.lag.ms",
+            "0",
+            SettingValues.longs(0),
+            "The time for which compaction leaves a message alone.");
+    static final TopicSetting MAX_LAG = obeyed(
+            "max.compaction.lag.ms",
+            NEVER,
+            SettingValues.longs(1),
+            "The time after which a message is compacted, however few are new.");
+    static final TopicSetting DIRTY_RATIO = obeyed(
+            "min.cleanable.dirty.ratio",
+            "0.5",
+            SettingValues.RATIO,
+            "The share of new messages at which a partition is compacted at the latest.");
+    static final TopicSetting SEGMENT_MILLIS = obeyed(
+            "segment.ms",
+            "604800000",
+            SettingValues.longs(1),
+            "The longest time for which compaction leaves the newest messages alone.");
+    static final TopicSetting TIMESTAMP_TYPE = obeyed(
+            "message.timestamp.type",
+            "CreateTime",
+            SettingValues.oneOf("CreateTime", "LogAppendTime"),
+            "Whether a message has the timestamp of its producer or of its arrival.");
+    static final TopicSetting MESSAGE_BYTES = obeyed(
+            "max.message.bytes",
+            Integer.toString(Batch.BYTES_MAX),
+            SettingValues.ints(0, Batch.BYTES_MAX),
+            "The size of the largest batch.");
+
+    private static final SettingValues INTS = SettingValues.ints(0, Integer.MAX_VALUE);
+    private static final String UNCHECKED = "timestamps are not checked";
+    private static final String UNTIERED = "there is no tiered storage";
+    private static final String UNTHROTTLED = "replication is not throttled by topic";
+
+    /** Kafka's features that the queue lacks, as {@code name=value}. */
+    private static final Pattern MISSING = Pattern.compile(String.join(
+            "|",
+            "compression[.]type=(uncompressed|gzip|snappy|lz4|zstd)",
+            "compression[.](gzip|lz4|zstd)[.]level=-?[0-9]+",
+            "message[.]format[.]version=.+",
+            "message[.]timestamp[.](before|after|difference)[.]max[.]ms=[0-9]+",
+            "remote[.](storage[.]enable|log[.]copy[.]disable|log[.]delete[.]on[.]disable)=(?i:true|false)",
+            "local[.]retention[.](ms|bytes)=-?[0-9]+",
+            "(leader|follower)[.]replication[.]throttled[.]replicas=.+"));
+
+    /** All settings. */
+    public static final List<TopicSetting> ALL = List.of(
+            RETENTION_MILLIS,
+            RETENTION_BYTES,
+            CLEANUP_POLICY,
+            DELETE_RETENTION,
+            MIN_LAG,
+            MAX_LAG,
+            DIRTY_RATIO,
+            SEGMENT_MILLIS,
+            TIMESTAMP_TYPE,
+            MESSAGE_BYTES,
+            met(
+                    TopicCatalog.MIN_IN_SYNC,
+                    "1",
+                    SettingValues.ints(1, Integer.MAX_VALUE),
+                    "Most replicas have a message before it is acknowledged."),
+            met(
+                    "unclean.leader.election.enable",
+                    "false",
+                    SettingValues.FLAG,
+                    "A leader always has every acknowledged message."),
+            met(
+                    "message.downconversion.enable",
+                    "false",
+                    SettingValues.FLAG,
+                    "Consumers that need an older format are never served."),
+            synced("flush.messages", "1", SettingValues.longs(1)),
+            synced("flush.ms", "0", SettingValues.longs(0)),
+            ofFiles("segment.bytes", "1073741824", INTS),
+            ofFiles("segment.jitter.ms", "0", SettingValues.longs(0)),
+            ofFiles("segment.index.bytes", "10485760", INTS),
+            ofFiles("index.interval.bytes", "4096", INTS),
+            ofFiles("file.delete.delay.ms", "60000", SettingValues.longs(0)),
+            ofFiles("preallocate", "false", SettingValues.FLAG),
+            fixed("compression.type", "STRING", "producer", "batches are stored as their producer has compressed them"),
+            fixed("message.timestamp.before.max.ms", "LONG", NEVER, UNCHECKED),
+            fixed("message.timestamp.after.max.ms", "LONG", NEVER, UNCHECKED),
+            fixed("message.timestamp.difference.max.ms", "LONG", NEVER, UNCHECKED),
+            fixed("remote.storage.enable", "BOOLEAN", "false", UNTIERED),
+            fixed("local.retention.ms", "LONG", "-2", UNTIERED),
+            fixed("local.retention.bytes", "LONG", "-2", UNTIERED),
+            fixed("leader.replication.throttled.replicas", SettingValues.LIST, "", UNTHROTTLED),
+            fixed("follower.replication.throttled.replicas", SettingValues.LIST, "", UNTHROTTLED));
+
+    private static TopicSetting obeyed(String name, String usual, SettingValues values, String about) {
+        return new TopicSetting(name, usual, values, true, about);
+    }
+
+    private static TopicSetting met(String name, String usual, SettingValues values, String about) {
+        return new TopicSetting(name, usual, values, false, about);
+    }
+
+    private static TopicSetting synced(String name, String usual, SettingValues values) {
+        return met(name, usual, values, "Every message is on disk before it is acknowledged.");
+    }
+
+    private static TopicSetting ofFiles(String name, String usual, SettingValues values) {
+        return met(name, usual, values, "Tunes the files of Kafka; here topics share the files of a log.");
+    }
+
+    private static TopicSetting fixed(String name, String type, String value, String why) {
+        return met(name, value, SettingValues.only(type, value, why), "Fixed: " + why + ".");
+    }
+
+    public static Optional<TopicSetting> named(String name) {
+        return ALL.stream().filter(one -> one.name.equals(name)).findFirst();
+    }
+
+    /**
+     * Whether Kafka would obey an edit that the queue cannot. Kafka's programs create their topics with
+     * such settings, so the topic gets the default, and its description shows that.
+     */
+    public static boolean isIgnoredAtCreation(TopicCatalog.Edit edit) {
+        String value = edit.value().strip();
+        return edit.name().equals(MESSAGE_BYTES.name)
+                ? SettingValues.ints(Batch.BYTES_MAX + 1, Integer.MAX_VALUE)
+                        .reader()
+                        .apply(value)
+                        .isPresent()
+                : MISSING.matcher(edit.name() + "=" + value).matches();
+    }
+
+    /** The setting as the Kafka port shows it. */
+    public TopicCatalog.Setting shown() {
+        return new TopicCatalog.Setting(name, usual, values.type(), about);
+    }
+
+    /** The value after an edit that does not delete it. */
+    Read<String> edited(String before, TopicCatalog.Edit edit) {
+        String text = edit.value().strip();
+        if (edit.operation() != TopicCatalog.Operation.SET) {
+            if (!values.type().equals(SettingValues.LIST)) {
+                return new Read.Bad<>(refusal(name, "is no list: set it instead"));
+            }
+            List<String> items = new ArrayList<>(SettingValues.items(before));
+            if (edit.operation() == TopicCatalog.Operation.APPEND) {
+                items.addAll(SettingValues.items(text));
+            } else {
+                items.removeAll(SettingValues.items(text));
+            }
+            text = String.join(",", items);
+        }
+        return values.reader()
+                .apply(text)
+                .map(Read::good)
+                .orElseGet(() -> new Read.Bad<>(refusal(name, "must be " + values.wanted())));
+    }
+
+    /** The refusal of a setting; {@code why} follows its name. */
+    public static Malformed refusal(String name, String why) {
+        return new Malformed(TopicCatalog.INVALID_CONFIG, "config/" + Malformed.escaped(name), name + " " + why);
+    }
+}

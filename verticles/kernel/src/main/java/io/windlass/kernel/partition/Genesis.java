@@ -1,0 +1,42 @@
+package io.windlass.kernel.partition;
+
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.rule.Command;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that a new leader decides before all others. */
+final class Genesis {
+    private final List<WaitingCommand<?>> commands = new ArrayList<>();
+    private final Runnable done;
+    private int decided;
+
+    private Genesis(Runnable done) {
+        this.done = done;
+    }
+
+    /** The commands of all features; {@code done} runs when all of them have committed. */
+    static List<WaitingCommand<?>> commands(FeatureStates hosts, long now, Runnable done) {
+        Genesis genesis = new Genesis(done);
+        hosts.all().forEach(hosted -> genesis.add(hosted, now));
+        if (genesis.commands.isEmpty()) {
+            done.run();
+        }
+        return List.copyOf(genesis.commands);
+    }
+
+    private <S> void add(Hosted<S> hosted, long now) {
+        for (Command<S> command : hosted.feature().genesis(hosted.decided())) {
+            commands.add(new WaitingCommand<>(hosted, command, this::answered, now));
+        }
+    }
+
+    /** A command that was not decided is submitted again by the next leader. */
+    private void answered(Reply reply) {
+        if (!(reply.answer() instanceof Unavailable) && ++decided == commands.size()) {
+            done.run();
+        }
+    }
+}

@@ -1,0 +1,294 @@
+package io.windlass.kernel.partition.events;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.History;
+import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.log.StoreWaits;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.FrameLocation;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Moment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Reads committed events from the log. It keeps the index on the partition's loop and reads on the
+ * history loop, with a reader separate from that of snapshots.
+ *
+ * <p>A disk error stops the partition, except during a {@link Finding.Trace}, whose reads a client
+ * chose. Any other exception fails only the request. A read that needs the object store gives up
+ * the loop, and begins again when the bytes have come.
+ */
+public final class EventLookup {
+    private final int partition;
+    private final PartitionPorts world;
+    private final LogReader log;
+    private final Consensus consensus;
+    private final EventReader events;
+    private final KeptEvents kept;
+    private final Consumer<Throwable> onError;
+    private final PartitionObserver observer;
+    private final StoreWaits waits;
+    private final History history = new History();
+    private final RecentFrames.Collector recent = new RecentFrames.Collector();
+
+    /** A cached copy of the index for the history loop, dropped when the index changes. */
+    private Optional<History> frozen = Optional.empty();
+
+    /**
+     * @param reader supplies the log settings; this class opens its own reader
+     * @param consensus repairs damage, after which a read is tried once more
+     * @param onError receives disk errors
+     */
+    public EventLookup(
+            Consensus consensus,
+            PartitionPorts world,
+            LogReader reader,
+            FeatureStates hosts,
+            Consumer<Throwable> onError,
+            PartitionObserver observer) {
+        this.partition = reader.settings().partition();
+        this.consensus = consensus;
+        this.world = world;
+        this.log = new LogReader(world.disk(), reader.settings());
+        EventCodec codec = hosts.newCodec();
+        this.events = new EventReader(log, codec);
+        this.kept = new KeptEvents(world.disk(), reader.settings(), codec);
+        this.waits = new StoreWaits(world.partitionLoop(), world.clock());
+        this.onError = onError;
+        this.observer = observer;
+    }
+
+    /** Receives the events that were looked up. */
+    public interface Receiver {
+        /** Receives an event with its position and time, on the partition's loop. */
+        void found(EventCodec.Found<?> event, Moment moment);
+    }
+
+    /** Reads something on the history loop. */
+    private interface Reading<T> {
+        T read(History index) throws IOException;
+    }
+
+    /** Restores the segment list from a snapshot. */
+    public void restore(List<History.Begin> segments) {
+        history.restore(segments);
+    }
+
+    /** The segments so far. */
+    public List<History.Begin> segments() {
+        return history.begins();
+    }
+
+    /** The sequence of the oldest event that the log has. */
+    public long oldest() {
+        return history.first();
+    }
+
+    /** A frozen copy of the index, for use by one other thread. */
+    public History index() {
+        History index = frozen.orElseGet(history::frozen);
+        frozen = Optional.of(index);
+        return index;
+    }
+
+    /**
+     * Drops the segments before {@code segment} and closes their files, then runs {@code then} on
+     * any thread.
+     */
+    public void forgetBefore(long segment, Runnable then) {
+        history.forgetBefore(segment);
+        frozen = Optional.empty();
+        world.historyLoop().execute(() -> {
+            try {
+                kept.close();
+                log.forgetBefore(segment);
+            } catch (IOException e) {
+                observer.logNotEnded(e);
+            }
+            then.run();
+        });
+    }
+
+    /** Lets further reads of a segment open its file anew. */
+    public void reopen(long segment) {
+        world.historyLoop().execute(() -> {
+            try {
+                log.reopen(segment);
+            } catch (IOException e) {
+                observer.requestFailed(e);
+            }
+        });
+    }
+
+    /** The refusal for an event whose segment was deleted; empty if it is still in the log. */
+    private Optional<Answer> expired(long sequence) {
+        String detail = "the event at "
+                + new Position(partition, sequence)
+                + " was deleted by retention: the oldest retained one is "
+                + new Position(partition, oldest());
+        return sequence < oldest()
+                ? Optional.of(new Malformed(Malformed.POSITION_EXPIRED, "", detail))
+                : Optional.empty();
+    }
+
+    /** Indexes a committed frame. */
+    public void committed(Consensus.Proposal frame, FrameLocation place) {
+        recent.add(frame);
+        history.add(frame.firstSequence(), place);
+        frozen = Optional.empty();
+    }
+
+    /** Closes the files; nothing is read any more. */
+    public void close() {
+        world.historyLoop().execute(() -> {
+            try {
+                kept.close();
+                log.close();
+            } catch (IOException e) {
+                observer.requestFailed(e);
+            }
+        });
+    }
+
+    /**
+     * Reads the event with a committed sequence.
+     *
+     * @param otherwise called on the partition's loop if the event cannot be read, or the receiver
+     *     threw an exception; receives the refusal if the event has expired or is out of reach
+     */
+    public void read(long sequence, Receiver receiver, Consumer<Optional<Answer>> otherwise) {
+        Optional<Answer> expired = expired(sequence);
+        if (expired.isPresent()) {
+            otherwise.accept(expired);
+            return;
+        }
+        read(
+                index -> events.read(index, sequence),
+                found -> receiver.found(found.event(), found.moment(partition)),
+                away -> otherwise.accept(away.or(() -> expired(sequence))),
+                problem -> fail(problem, sequence));
+    }
+
+    /** Reports a disk error, unless the segment was deleted during the read. */
+    private void fail(Throwable problem, long sequence) {
+        if (sequence >= oldest()) {
+            onError.accept(problem);
+        }
+    }
+
+    /**
+     * Reads the events from the committed {@code sequence} to the end of its frame, however long
+     * the object store is away.
+     *
+     * @param receiver receives at least one event, on the partition's loop
+     * @param otherwise called on the partition's loop if the read or the receiver fails
+     */
+    public void readOn(long sequence, Consumer<List<EventReader.Dated>> receiver, Runnable otherwise) {
+        read(
+                index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false)
+                        .events(),
+                receiver,
+                away -> {
+                    if (away.isPresent()) {
+                        waits.pause(() -> readOn(sequence, receiver, otherwise));
+                    } else {
+                        otherwise.run();
+                    }
+                },
+                problem -> fail(problem, sequence));
+    }
+
+    /**
+     * Runs a feature's {@code trace} over the log.
+     *
+     * @param newest the newest event that it may read
+     * @param receiver receives the result, on the partition's loop
+     * @param otherwise called on failure, with the refusal if there is one; here a disk error fails
+     *     only the request
+     */
+    public <S> void trace(
+            Hosted<S> hosted,
+            Finding.Trace<S> trace,
+            Moment newest,
+            Consumer<Function<S, Finding<S>>> receiver,
+            Consumer<Optional<Answer>> otherwise) {
+        List<Consensus.Proposal> frames = recent.take();
+        read(
+                index -> {
+                    events.remember(frames);
+                    return trace.read(new FeatureLog<>(hosted, events, kept, index, newest));
+                },
+                receiver,
+                otherwise,
+                observer::requestFailed);
+    }
+
+    private <T> void read(
+            Reading<T> reading,
+            Consumer<T> receiver,
+            Consumer<Optional<Answer>> otherwise,
+            Consumer<Throwable> onDiskError) {
+        Runnable failed = () -> otherwise.accept(Optional.empty());
+        Consumer<Consumer<Exception>> attempt = waits.around(
+                onFailure -> attempt(reading, receiver, failed, onFailure),
+                refusal -> otherwise.accept(Optional.of(refusal)));
+        Consumer<Exception> giveUp = problem -> {
+            failed.run();
+            onDiskError.accept(problem);
+        };
+        attempt.accept(problem -> damagedSegment(problem)
+                .ifPresentOrElse(
+                        segment -> repair(segment, () -> attempt.accept(giveUp)), () -> giveUp.accept(problem)));
+    }
+
+    private static Optional<Long> damagedSegment(Exception problem) {
+        Throwable cause = problem instanceof UncheckedIOException ? problem.getCause() : problem;
+        return cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
+    }
+
+    /** Goes on even if no damage was found: another caller's repair may have just ended. */
+    private void repair(long segment, Runnable then) {
+        consensus.repair(segment, isRepaired -> {
+            reopen(segment);
+            then.run();
+        });
+    }
+
+    private <T> void attempt(
+            Reading<T> reading, Consumer<T> receiver, Runnable otherwise, Consumer<Exception> onDiskError) {
+        History index = index();
+        Runnable work = () -> {
+            try {
+                T read = reading.read(index);
+                world.partitionLoop().execute(() -> hand(read, receiver, otherwise));
+            } catch (IOException | UncheckedIOException e) {
+                world.partitionLoop().execute(() -> onDiskError.accept(e));
+            } catch (RuntimeException | Error e) {
+                world.partitionLoop().execute(() -> fail(e, otherwise));
+            }
+        };
+        world.historyLoop().execute(work);
+    }
+
+    private <T> void hand(T read, Consumer<T> receiver, Runnable otherwise) {
+        try {
+            receiver.accept(read);
+        } catch (RuntimeException | Error e) {
+            fail(e, otherwise);
+        }
+    }
+
+    private void fail(Throwable cause, Runnable otherwise) {
+        observer.requestFailed(cause);
+        otherwise.run();
+    }
+}

@@ -1,0 +1,72 @@
+package io.windlass.kernel.partition.events;
+
+import io.windlass.kernel.log.History;
+import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Moment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/** The log as a feature reads it, on the history loop. */
+record FeatureLog<S>(Hosted<S> hosted, EventReader events, KeptEvents kept, History index, Moment newest)
+        implements LoggedEvents<S> {
+
+    private Optional<Logged<S>> typed(EventReader.Dated found) {
+        return hosted.logged(found.event(), found.moment(newest.partition()));
+    }
+
+    @Override
+    public Optional<Logged<S>> at(long sequence) {
+        try {
+            return typed(events.read(index, sequence));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Moment moment(long sequence) {
+        try {
+            return new Moment(newest.partition(), sequence, events.timeNanos(index, sequence));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
+        try {
+            EventReader.Row row = sequence < index.first()
+                    ? kept.readOn(sequence, max, isSkipped)
+                    : events.readOn(index, sequence, max, isSkipped);
+            row.events().forEach(found -> typed(found).ifPresent(reader));
+            return row.next();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public Lender borrow(long sequence, MappingLease lease, Consumer<Logged<S>> reader) {
+        try {
+            return sequence < index.first()
+                    ? LoggedEvents.super.borrow(sequence, lease, reader)
+                    : events.borrow(
+                            index, sequence, lease, found -> typed(found).ifPresent(reader));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public long until(long timeNanos) {
+        try {
+            return events.until(index, newest.sequence(), timeNanos);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.windlass.kernel.partition.events;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.FinalFile;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Tables;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The features that live in one partition, with their states. */
+public final class FeatureStates {
+    private final Map<Feature<?>, Hosted<?>> byFeature = new HashMap<>();
+    private final Map<Feature<?>, Long> published = new HashMap<>();
+    private final List<Hosted<?>> all = new ArrayList<>();
+    private final Optional<Hosted<Formats>> formats;
+    private final Tables tables;
+
+    public FeatureStates(List<Feature<?>> features) {
+        List<RowType<?>> types = new ArrayList<>();
+        features.forEach(feature -> types.addAll(feature.tables()));
+        this.tables = new Tables(types);
+        for (Feature<?> feature : features) {
+            Hosted<?> hosted = Hosted.of(feature, tables);
+            all.add(hosted);
+            byFeature.put(feature, hosted);
+            published.put(feature, 0L);
+        }
+        this.formats = features.contains(FormatFeature.ONLY) ? Optional.of(of(FormatFeature.ONLY)) : Optional.empty();
+    }
+
+    public List<Hosted<?>> all() {
+        return all;
+    }
+
+    public Tables tables() {
+        return tables;
+    }
+
+    /** A codec of the events of these features, for use by one thread. */
+    public EventCodec newCodec() {
+        return new EventCodec(all);
+    }
+
+    @SuppressWarnings("unchecked")
+    public <S> Hosted<S> of(Feature<S> feature) {
+        Hosted<?> hosted = byFeature.get(feature);
+        Invariant.hold(hosted != null, "a feature was asked for in a partition without it");
+        return (Hosted<S>) hosted;
+    }
+
+    /**
+     * The newest format that events may be written in; unlimited if the partition tracks no format
+     * or has no other replica. The raise of any partition counts, so a group that is created later needs none.
+     */
+    public int format(Consensus group, PartitionObserver observer) {
+        return formats.isEmpty() || group.isAlone()
+                ? Integer.MAX_VALUE
+                : Math.max(observer.clusterFormat(), formats.get().decided().inUse());
+    }
+
+    /** Publishes the shared tables and the format, if they have changed. */
+    public void publish(PartitionObserver observer) {
+        all.forEach(hosted -> publish(hosted, observer));
+        int format =
+                formats.isEmpty() ? Formats.FIRST : formats.get().committed().inUse();
+        if (format > observer.clusterFormat()) {
+            observer.formatInUse(format);
+        }
+    }
+
+    /** The first final file whose sequence is greater than {@code after}. */
+    public Optional<FinalFile> finalFile(long after) {
+        return all.stream()
+                .flatMap(hosted -> finalFile(hosted, after).stream())
+                .min(Comparator.comparingLong(FinalFile::sequence));
+    }
+
+    /** The feature that says which events stay in the log; empty if they expire by age. */
+    public Optional<Hosted<?>> keeper() {
+        return all.stream()
+                .filter(hosted -> hosted.feature().neededEvents().isPresent())
+                .findFirst();
+    }
+
+    private static <S> Optional<FinalFile> finalFile(Hosted<S> hosted, long after) {
+        return hosted.feature().finalFile(hosted.committed(), after);
+    }
+
+    private <S> void publish(Hosted<S> hosted, PartitionObserver observer) {
+        Feature<S> feature = hosted.feature();
+        long number = feature.sharedNumber(hosted.committed());
+        if (published.put(feature, number) != number) {
+            SharedTable table = feature.shared(hosted.committed());
+            observer.published(table);
+        }
+    }
+}

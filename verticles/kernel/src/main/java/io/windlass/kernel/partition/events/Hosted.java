@@ -1,0 +1,41 @@
+package io.windlass.kernel.partition.events;
+
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.query.LoggedEvents.Logged;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Tables;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * A feature with its state in one partition.
+ *
+ * @param feature the feature
+ * @param decided its state as the leader decided it
+ * @param committed its state as committed
+ * @param version rises when a commit changes a table of that state
+ */
+public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier version) {
+    static <S> Hosted<S> of(Feature<S> feature, Tables tables) {
+        BitSet used = new BitSet();
+        return new Hosted<>(
+                feature,
+                feature.state(tables.decided()),
+                feature.state(tables.committed(used)),
+                () -> tables.version(used));
+    }
+
+    /** Casts a decoded event to this feature's type; empty if it belongs to another feature. */
+    @SuppressWarnings("unchecked")
+    public Optional<Event<S>> typed(EventCodec.Found<?> found) {
+        return found.hosted().equals(this) ? Optional.of((Event<S>) found.event()) : Optional.empty();
+    }
+
+    /** Like {@link #typed}, with the event's name and moment. */
+    @SuppressWarnings("unchecked")
+    public Optional<Logged<S>> logged(EventCodec.Found<?> found, Moment moment) {
+        return typed(found).map(event -> new Logged<>(found.name(), event, (Event<S>) found.stored(), moment));
+    }
+}

@@ -1,0 +1,228 @@
+package io.windlass.kernel.partition.upkeep;
+
+import io.windlass.kernel.archive.Archive;
+import io.windlass.kernel.archive.Filters;
+import io.windlass.kernel.archive.RowsToSeal;
+import io.windlass.kernel.archive.SealedFileInfo;
+import io.windlass.kernel.archive.SealedWriter;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.table.Ageing;
+import io.windlass.kernel.table.PossiblyArchivedKey;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Schedules the writing of archive files, the eviction of archived rows, and lookups in the
+ * archive. Disk I/O runs on the reader's loop, everything else on the partition's.
+ */
+public final class Archivist {
+    /** The delay before retrying a file that could not be written. */
+    private static final long REST_NANOS = 1_000_000_000L;
+
+    /** The rows that leave at a time while memory is tight: one command can add a thousand. */
+    private static final int TIGHT_ROWS = 4_096;
+
+    private final PartitionPorts world;
+    private final Limits.Ids limits;
+    private final SpaceGuard room;
+    private final Archive archive;
+    private final Ageing ageing;
+    private final PartitionObserver observer;
+    private Runnable whenMoved = () -> {};
+    private Runnable whenEnded = () -> {};
+    private volatile int filesDue;
+    private boolean isSealing;
+    private boolean isResting;
+    private boolean isClosed;
+
+    /** Used on the reader's loop only. */
+    private boolean isMerging;
+
+    /** Receives the results of archive lookups. */
+    public interface Receiver {
+        /** Receives each key's row, or empty if it has none, on the partition's loop. */
+        void found(Map<PossiblyArchivedKey, Optional<long[]>> rows);
+    }
+
+    Archivist(
+            PartitionPorts world,
+            Limits.Ids limits,
+            SpaceGuard room,
+            Archive archive,
+            Ageing ageing,
+            PartitionObserver observer) {
+        this.world = world;
+        this.limits = limits;
+        this.room = room;
+        this.archive = archive;
+        this.ageing = ageing;
+        this.observer = observer;
+    }
+
+    /**
+     * Sets the callback for when rows are archived or evicted, after which keys must be declared
+     * again.
+     */
+    public void whenMoved(Runnable action) {
+        whenMoved = action;
+    }
+
+    /** Sets the callback for when writing a file has succeeded or failed. */
+    public void whenEnded(Runnable action) {
+        whenEnded = action;
+    }
+
+    /** Whether a file is being made. */
+    boolean isSealing() {
+        return isSealing;
+    }
+
+    /** Whether rows are waiting to be archived, including after a failed attempt. */
+    boolean isBehind() {
+        return filesDue > 0;
+    }
+
+    /** Like {@link #makeFiles()}, after a frame with the time {@code nowNanos}. */
+    void makeFiles(long nowNanos) {
+        ageing.markEarly(nowNanos);
+        makeFiles();
+    }
+
+    /** Makes a file if enough rows wait for one and none is being made. */
+    void makeFiles() {
+        ageing.mark(room.fileRows());
+        makeIfDue();
+    }
+
+    private void makeIfDue() {
+        filesDue = ageing.filesDue();
+        if (filesDue == 0 || isSealing || isResting || isClosed) {
+            return;
+        }
+        Optional<RowsToSeal> due = ageing.due();
+        if (due.isPresent()) {
+            isSealing = true;
+            long since = world.clock().monotonicNanos();
+            world.readerLoop().execute(() -> begin(due.get(), since));
+        }
+    }
+
+    /**
+     * Evicts up to {@code rows} rows per table; true if any left, which invalidates the declared
+     * keys.
+     */
+    public boolean leave(int rows) {
+        boolean hasMoved =
+                ageing.leave(room.isTight() ? 0 : limits.hot(), room.isTight() ? Math.max(rows, TIGHT_ROWS) : rows);
+        if (hasMoved) {
+            whenMoved.run();
+        }
+        return hasMoved;
+    }
+
+    /** The number of files. A key that no file had stays absent from files until it changes. */
+    public int files() {
+        return ageing.files();
+    }
+
+    /** Looks keys up in the files. */
+    public void fetch(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
+        Map<String, Integer> files = new HashMap<>();
+        doubts.forEach(doubt -> files.put(doubt.table(), ageing.files(doubt.table())));
+        Receiver unlessLate = rows -> {
+            // A row may meanwhile have been evicted to a file that was not searched.
+            if (files.keySet().stream().anyMatch(table -> ageing.leftFiles(table) > files.get(table))) {
+                fetch(doubts, receiver, onError);
+            } else {
+                receiver.found(rows);
+            }
+        };
+        world.readerLoop().execute(() -> fetchThere(doubts, unlessLate, onError));
+    }
+
+    /** Closes the archive. */
+    void close() {
+        isClosed = true;
+        world.readerLoop().execute(() -> {
+            try {
+                archive.close();
+            } catch (IOException e) {
+                world.partitionLoop().execute(() -> observer.sealingFailed(e));
+            }
+        });
+    }
+
+    private void fetchThere(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
+        try {
+            Map<PossiblyArchivedKey, Optional<long[]>> rows = new HashMap<>();
+            for (PossiblyArchivedKey doubt : doubts) {
+                rows.put(doubt, archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words()));
+            }
+            world.partitionLoop().execute(() -> receiver.found(rows));
+        } catch (IOException | RuntimeException e) {
+            world.partitionLoop().execute(() -> onError.accept(e));
+        }
+    }
+
+    /** Runs on the reader's loop, which owns the files. */
+    private void begin(RowsToSeal rows, long since) {
+        try {
+            SealedWriter writer = archive.writer(rows);
+            new SteppedWork(world, writer::step, () -> filesDue - 1, () -> written(writer, since), this::failed)
+                    .begin();
+        } catch (RuntimeException e) {
+            failed(e);
+        }
+    }
+
+    private void written(SealedWriter writer, long since) {
+        SealedFileInfo holding = writer.holding();
+        Filters filters = writer.filters();
+        long nanos = world.clock().monotonicNanos() - since;
+        world.partitionLoop().execute(() -> written(holding, filters, nanos));
+        if (!isMerging) {
+            isMerging = true;
+            new SteppedWork(world, archive::merge, archive::backlog, () -> isMerging = false, this::notMerged).begin();
+        }
+    }
+
+    /** The merge is tried again after the next file. */
+    private void notMerged(Exception why) {
+        isMerging = false;
+        world.partitionLoop().execute(() -> observer.sealingFailed(why));
+    }
+
+    private void written(SealedFileInfo holding, Filters filters, long nanos) {
+        isSealing = false;
+        ageing.sealed(holding, filters);
+        whenMoved.run();
+        observer.sealed(holding.count(), holding.lastSequence(), nanos);
+        makeIfDue();
+        whenEnded.run();
+    }
+
+    /** Keeps the rows in memory and schedules a retry. */
+    private void failed(Exception why) {
+        world.partitionLoop().execute(() -> {
+            isSealing = false;
+            isResting = true;
+            if (isClosed) {
+                return;
+            }
+            observer.sealingFailed(why);
+            world.partitionLoop().schedule(this::goOn, REST_NANOS);
+            whenEnded.run();
+        });
+    }
+
+    private void goOn() {
+        isResting = false;
+        makeIfDue();
+    }
+}

@@ -1,0 +1,207 @@
+package io.windlass.kernel.partition.upkeep;
+
+import io.windlass.kernel.archive.Archive;
+import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.partition.events.EventLookup;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.FrameLocation;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.raft.transfer.IncomingState;
+import io.windlass.kernel.retention.KeptScrub;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.snapshot.Loaded;
+import io.windlass.kernel.snapshot.Snapshots;
+import io.windlass.kernel.table.Tables;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A partition's housekeeping: snapshots, other files, and disk and memory limits. */
+public final class Upkeep {
+    /** The number of events between two positions at which replicas compare their rows. */
+    private static final long COMPARED_EVENTS = 4_096;
+
+    private static final long DAY_NANOS = 86_400_000_000_000L;
+
+    private final Tables tables;
+    private final Consensus consensus;
+    private final TenantShares shares;
+    private final SpaceGuard room;
+    private final Archivist archivist;
+    private final SnapshotSchedule schedule;
+    private final FinalFiles finalFiles;
+    private final LogKeeping keeping;
+    private final Optional<LogThinning<?>> thinning;
+    private final SegmentCare care;
+    private final Optional<KeptScrub> scrub;
+    private final Optional<SnapshotSchedule> daily;
+    private final IncomingState incoming;
+
+    /** The content of a snapshot at the newest event, and that event's sequence. */
+    private SnapshotSchedule.Source present;
+
+    private long sequence;
+
+    /** Whether a frame has committed since all tables were measured. */
+    private boolean hasCommitted;
+
+    public Upkeep(
+            PartitionPorts world,
+            Limits all,
+            LogReader reader,
+            FeatureStates hosts,
+            Consensus consensus,
+            PartitionObserver observer) {
+        this.tables = hosts.tables();
+        this.consensus = consensus;
+        Limits.State limits = all.state();
+        this.shares = new TenantShares(world, tables, all, observer);
+        this.room = new SpaceGuard(all, shares, observer);
+        String directory = reader.settings().directory();
+        Archive archive =
+                new Archive(world.disk(), directory, () -> all.stateNow().filterBytes());
+        this.archivist = new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
+        Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
+        this.schedule = new SnapshotSchedule(world, limits, snapshots, observer);
+        this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);
+        var parts = new LogThinning.Parts(hosts, consensus, snapshots, archive, reader, this::checkpoint);
+        this.thinning = hosts.keeper()
+                .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)
+                .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
+        this.incoming = new IncomingState(world.disk(), reader.settings());
+        this.care = new SegmentCare(world, limits.care(), reader.settings(), consensus, observer);
+        this.scrub = thinning.filter(any -> limits.care().scrubs())
+                .map(any -> new KeptScrub(
+                        world, reader.settings(), limits.care().scrubNanos(), consensus, observer::keptChecked));
+        this.daily = limits.care().archives()
+                ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), observer))
+                : Optional.empty();
+        this.finalFiles = new FinalFiles(world, directory, hosts, observer);
+    }
+
+    public SpaceGuard room() {
+        return room;
+    }
+
+    public Archivist archivist() {
+        return archivist;
+    }
+
+    /** Fills the empty tables from the newest valid snapshot. */
+    public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
+        schedule.restore(incoming, tables, then, onError);
+    }
+
+    /** Updates the housekeeping after a commit. */
+    public void committed(Consensus.Proposal frame) {
+        schedule.committed(frame);
+        archivist.makeFiles(frame.timeNanos());
+        hasCommitted = true;
+        room.measure(tables, /* changedOnly= */ true, archivist.isSealing());
+        compare(frame);
+    }
+
+    /**
+     * Compares digests periodically. Frames are identical on all replicas, so all choose the same
+     * positions.
+     */
+    private void compare(Consensus.Proposal frame) {
+        long last = frame.firstSequence() + frame.count() - 1;
+        if (last / COMPARED_EVENTS > (frame.firstSequence() - 1) / COMPARED_EVENTS) {
+            consensus.compare(last, tables.digest());
+        }
+    }
+
+    /**
+     * Whether the partition may continue. If memory is full, evicts archived ids, and returns false
+     * while it stays full and an archive file is being written.
+     */
+    public boolean hasRoom(Runnable evictAll) {
+        if (room.isFull()) {
+            evictAll.run();
+            archivist.makeFiles();
+            measure();
+        }
+        return !room.isFull() || !archivist.isSealing();
+    }
+
+    /** Whether memory is full of rows that wait for files. */
+    public boolean isBehind() {
+        return room.isFull() && archivist.isBehind();
+    }
+
+    /** Records the memory use of committed rows. */
+    public void measure() {
+        hasCommitted = false;
+        room.measure(tables, /* changedOnly= */ false, archivist.isSealing());
+    }
+
+    /**
+     * Makes a snapshot if it is time, and a final file if one is missing.
+     *
+     * @param committed the newest event
+     * @param newest the location of its frame
+     * @param lookup knows the segments up to there
+     */
+    public void makeFilesIfDue(Moment committed, FrameLocation newest, EventLookup lookup) {
+        present = () -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments());
+        sequence = committed.sequence();
+        if (thinning.isPresent()) {
+            thinning.get().committed(sequence, lookup);
+            if (newest.segment() > 1 && schedule.isDueIn(newest.segment())) {
+                checkpoint(Long.MAX_VALUE);
+            }
+        }
+        schedule.makeIfDue(present);
+        finalFiles.writeIfDue();
+        if (thinning.isEmpty()) {
+            keeping.begin(lookup);
+        }
+        care.begin(lookup);
+    }
+
+    /** Moves the point from which a restart reads, if that frees more than it writes. */
+    private void checkpoint(long gainBytes) {
+        consensus.mark();
+        if (schedule.pays(sequence, gainBytes)) {
+            schedule.make(present);
+        }
+    }
+
+    /**
+     * Makes the snapshot of 00:00 UTC if the next frame, stamped {@code nextNanos}, begins a day.
+     */
+    public void closeDay(Moment committed, FrameLocation newest, EventLookup lookup, long nextNanos) {
+        boolean isNewDay = nextNanos / DAY_NANOS > committed.timeNanos() / DAY_NANOS;
+        if (isNewDay && committed.sequence() > 0 && daily.isPresent()) {
+            daily.get().make(() -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments()));
+        }
+    }
+
+    /** Runs periodic work. */
+    public void sweep() {
+        if (room.isResized() || hasCommitted) {
+            measure();
+        }
+        keeping.sweep();
+        thinning.ifPresent(LogThinning::sweep);
+        care.sweep();
+        if (present != null) {
+            scrub.ifPresent(KeptScrub::sweep);
+        }
+        shares.sweep();
+    }
+
+    /** Closes all files. */
+    public void close() {
+        keeping.close();
+        thinning.ifPresent(LogThinning::close);
+        care.close();
+        scrub.ifPresent(KeptScrub::close);
+        shares.close();
+
+        archivist.close();
+    }
+}

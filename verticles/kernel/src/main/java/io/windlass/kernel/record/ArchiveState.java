@@ -1,7 +1,0 @@
-package io.windlass.kernel.record;
-
-/** The state of a feature whose finished rows leave memory. */
-public interface ArchiveState {
-    /** The archive of those rows. */
-    RecordArchive archive();
-}
