@@ -1,9 +1,9 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.kernel.effect.Retry;
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.PartialIndex;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.Optional;
 import java.util.function.ToLongFunction;

@@ -3,9 +3,9 @@ package io.windlass.features.payment.state;
 import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.settlement.UtcDay;
-import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
