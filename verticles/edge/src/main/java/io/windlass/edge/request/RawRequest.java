@@ -1,17 +1,13 @@
 package io.windlass.edge.request;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.Arrays;
-import java.util.ArrayList;
-import io.windlass.kernel.partition.Published;
-import io.windlass.kernel.partition.Freshness;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.field.Field;
-import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.edge.cluster.relay.Origin;
-import io.windlass.edge.cluster.codec.Format3Fields;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Published;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A request to an endpoint before its fields were converted. It has their names, so an endpoint can gain fields.
  *
@@ -25,7 +21,8 @@ record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, Li
         if (unknown.isPresent()) {
             return new Read.Bad<>(RequestReader.unknownField(unknown.get()));
         }
-        return reader.relayed(caller, values(reader.names()).toArray()).then(request -> Read.good(new Call(endpoint.verb(), request)));
+        return reader.relayed(caller, values(reader.names()).toArray())
+                .then(request -> Read.good(new Call(endpoint.verb(), request)));
     }
 
     @Override
@@ -36,7 +33,9 @@ record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, Li
 
     /** A field that has a value and is not among {@code known}. */
     private Optional<String> outside(List<String> known) {
-        return names.stream().filter(name -> !known.contains(name) && value(name) != null).findFirst();
+        return names.stream()
+                .filter(name -> !known.contains(name) && value(name) != null)
+                .findFirst();
     }
 
     private List<Object> values(List<String> order) {
@@ -45,6 +44,6 @@ record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, Li
 
     private Object value(String name) {
         int index = names.indexOf(name);
-return index >= 0 && index < raws.size() ? raws.get(index) : null;
+        return index >= 0 && index < raws.size() ? raws.get(index) : null;
     }
 }

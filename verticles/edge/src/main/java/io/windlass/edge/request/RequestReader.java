@@ -1,6 +1,5 @@
 package io.windlass.edge.request;
 
-import java.util.Arrays;
 import io.windlass.base.check.Invariant;
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.json.JsonReader;
@@ -18,6 +17,7 @@ import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Published;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class RequestReader {
     private final Endpoint<?> endpoint;
     private final Field<?>[] fields;
     private final List<String> names;
-private final BodyFields body;
+    private final BodyFields body;
     private final BodyFields all;
     private final int[] pathIndexes;
     private final int idIndex;
@@ -58,7 +58,7 @@ private final BodyFields body;
         this.endpoint = endpoint;
         this.fields = declared.toArray(new Field<?>[0]);
         this.names = declared.stream().map(Field::name).toList();
-this.body = BodyFields.ofBody(declared);
+        this.body = BodyFields.ofBody(declared);
         this.all = BodyFields.ofAll(declared);
         this.pathIndexes = pathIndexes(endpoint, path);
         this.seenIndex = declared.indexOf(Freshness.SEEN);
@@ -74,9 +74,11 @@ this.body = BodyFields.ofBody(declared);
         return cursor;
     }
 
-    List<String> names() { return names; }
+    List<String> names() {
+        return names;
+    }
 
-/** The number of fields of a request. */
+    /** The number of fields of a request. */
     int fieldCount() {
         return fields.length;
     }

@@ -1,19 +1,22 @@
 package io.windlass.edge.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
+
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.field.Read;
 import java.util.Arrays;
 import java.util.List;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.endpoint.Endpoint;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 /** An endpoint that has gained a field is still relayed to and from 0.3.0. */
 class RawRequestTest {
     private static final Principal CALLER = Principal.unrestricted(Principal.Kind.NODE, 0);
 
     /** In 0.3.0 its only field is account_id. */
-    private static final Endpoint<Void> GROWN = new Endpoint<>(102, Endpoint.Method.GET, "/", Endpoint.Scope.READ, "", List.of(), Optional.empty(), null);
+    private static final Endpoint<Void> GROWN =
+            new Endpoint<>(102, Endpoint.Method.GET, "/", Endpoint.Scope.READ, "", List.of(), Optional.empty(), null);
 
     private static final List<String> NAMES = List.of("added", "account_id", "consistency");
 

@@ -2,7 +2,6 @@ package io.windlass.edge.cluster.codec;
 
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.field.Field;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.HashMap;
@@ -38,7 +37,7 @@ final class NodeParts {
             return Optional.of("feature " + feature.name());
         }
         if (value instanceof Endpoint<?> endpoint) {
-            
+
             return Optional.of("endpoint "
                     + endpoint.number()
                     + " "

@@ -29,9 +29,11 @@ public interface Origin {
     }
 
     /** The oldest form that holds the request, so that a node of the previous release can serve it. */
-default Origin forPeers() { return this; }
+    default Origin forPeers() {
+        return this;
+    }
 
-/** The origin of any request, if it has one. */
+    /** The origin of any request, if it has one. */
     static Optional<Origin> of(Request request) {
         return request instanceof Relayable relayable ? relayable.origin().map(Origin::forPeers) : Optional.empty();
     }
