@@ -35,7 +35,7 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
         if (keys.startsWith("{")) {
             options.setJwks(signingKeys(new JsonObject(keys)));
         } else {
-            options.addPubSecKey(pem(keys));
+            options.setPubSecKeys(pem(keys));
         }
         return new JwtVerifier(settings, JWTAuth.create(vertx, options));
     }
@@ -46,6 +46,7 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
                 .map(JsonObject.class::cast)
                 .filter(key -> key.getString("use", "sig").equals("sig"))
                 .filter(key -> List.of("RSA", "EC", "OKP").contains(key.getString("kty", "")))
+                .flatMap(key -> algorithms(key).map(name -> key.copy().put("alg", name)))
                 .toList();
         if (found.isEmpty()) {
             throw new IOException("the JWKS has no public key for signatures");
@@ -53,13 +54,31 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
         return found;
     }
 
-    /** An RSA or P-256 key, alone or in a certificate. */
-    private static PubSecKeyOptions pem(String text) throws IOException {
-        return Stream.of("RS256", "ES256")
+    /** A key without {@code alg} verifies every algorithm of its type (RFC 7518, section 3.1). */
+    private static Stream<String> algorithms(JsonObject key) {
+        if (key.getString("alg") != null) {
+            return Stream.of(key.getString("alg"));
+        }
+        return switch (key.getString("crv", key.getString("kty"))) {
+            case "RSA" -> Stream.of("RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
+            case "P-256" -> Stream.of("ES256");
+            case "P-384" -> Stream.of("ES384");
+            case "P-521" -> Stream.of("ES512");
+            case "Ed25519", "Ed448" -> Stream.of("EdDSA");
+            default -> Stream.empty();
+        };
+    }
+
+    /** An RSA or EC key, alone or in a certificate. */
+    private static List<PubSecKeyOptions> pem(String text) throws IOException {
+        List<PubSecKeyOptions> found = Stream.of("RS256", "RS384", "RS512", "ES256", "ES384", "ES512")
                 .map(algorithm -> new PubSecKeyOptions().setAlgorithm(algorithm).setBuffer(text.replace("\r", "")))
                 .filter(JwtVerifier::fits)
-                .findFirst()
-                .orElseThrow(() -> new IOException("it is neither a JWKS nor a public RSA or EC key in PEM"));
+                .toList();
+        if (found.isEmpty()) {
+            throw new IOException("it is neither a JWKS nor a public RSA or EC key in PEM");
+        }
+        return found;
     }
 
     /** The names of both kinds of key begin with the letter of their signatures. */

@@ -15,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -130,6 +131,28 @@ class JwtVerifierTest {
     void aFileWithoutAPublicKeyIsRefused() {
         for (String text : List.of("{}", "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AAAA\"}]}", "<html>", "")) {
             assertThrows(IOException.class, () -> JwtVerifier.of(vertx, SETTINGS, text), text);
+        }
+    }
+
+    @Test
+    void aKeyWithoutAlgVerifiesEveryAlgorithmOfItsType() throws Exception {
+        for (int bits : List.of(256, 384, 512)) {
+            int size = bits == 512 ? 521 : bits;
+            KeyPair curve = pair("EC", size);
+            var point = ((ECPublicKey) curve.getPublic()).getW();
+            JsonObject jwk = JsonObject.of("kty", "EC", "kid", "k1", "crv", "P-" + size)
+                    .put("x", encode(point.getAffineX().toByteArray()))
+                    .put("y", encode(point.getAffineY().toByteArray()));
+            JwtVerifier ofCurve = JwtVerifier.of(
+                    vertx, SETTINGS, JsonObject.of("keys", JsonArray.of(jwk)).encode());
+
+            String signed = token(
+                    RS256.replace("RS256", "ES" + bits), claims(), "SHA" + bits + "withECDSAinP1363Format", curve);
+            assertTrue(ofCurve.user(signed).isPresent());
+            assertTrue(JwtVerifier.of(vertx, SETTINGS, pem(curve)).user(signed).isPresent());
+            assertTrue(
+                    verifier.user(token(RS256.replace("RS256", "RS" + bits), claims(), "SHA" + bits + "withRSA", rsa))
+                            .isPresent());
         }
     }
 
