@@ -101,6 +101,7 @@
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
     <opening-hours.version>0.29.0</opening-hours.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-client.version>1.10.0</prometheus-client.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -408,6 +409,16 @@
         <groupId>com.prowidesoftware</groupId>
         <artifactId>pw-swift-core</artifactId>
         <version>${prowide.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -1,8 +1,8 @@
 # A cluster of three nodes on three hosts. A write is acknowledged once a quorum of two has it on disk,
-# so any one node may fail without data loss. Put the same file on each host, for example as
-# /etc/windlass/cluster.yaml, which conf/windlass.service uses. conf/windlass.yaml has the defaults.
+# so any one node may fail without data loss. windlass cluster init writes such settings, with TLS and a key;
+# this file is for setting up by hand. conf/windlass.yaml has the defaults.
 
-# Only node.id and node.zone differ. The unit sets the id to the short host name (WINDLASS_NODE_ID); by hand, run
+# Only node.id and node.zone differ between the hosts. Add them to each copy, or run
 #   bin/windlass --settings conf/cluster.yaml --set node.id=ledger-1
 
 peers:
@@ -23,7 +23,10 @@ peers:
 http:               # every node serves every request, so clients or a load balancer may use any node
   host: 127.0.0.1   # 0.0.0.0 for remote clients, which requires API keys
   port: 8080
-  keys: []          # API keys, as windlass serve --new-key prints them; the same on all nodes
+  keys: []          # API keys, as windlass keys new prints them; the same on all nodes
+  tls:              # for all client ports; the files of peers.tls will do
+    certificate: ""
+    key: ""
 
 data:
   dir: /var/lib/windlass   # on a local disk; a node with an empty directory replicates all data

@@ -68,7 +68,7 @@ resp:
 
 queue:
   port: 0           # the Kafka protocol, usually 9092, with the host and TLS of http; 0: disabled
-  advertised: ""    # the advertised listener, host:port, of a single node in a container or behind NAT
+  advertised: ""    # the advertised listener, host:port, of this node in a container or behind NAT
   backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
 
 kafka:              # an external Kafka, which gets every leaderboard score at least once
@@ -159,6 +159,11 @@ peers:              # the Raft cluster; conf/cluster.yaml is an example with thr
     certificate: "" # the certificate chain that this node shows to the others, a PEM file; empty: no TLS
     key: ""         # the private key of the certificate, a PEM file
     authority: ""   # the authority that signs the certificates of all nodes, a PEM file
+    names: auto     # the nodes whose certificates must name them: all, newcomers, or warn for none.
+                    # auto: newcomers, but warn in a data directory of an earlier version
+  timeout:
+    millis: 500     # the silence after which a leader is replaced, 300 to 30000, the same on all nodes;
+                    # at least ten round trips
 
 directory:          # a Hazelcast map of leaders, for when the local replica does not know the leader
   port: 0           # the Hazelcast port; 0: disabled. Its offset from the port in peers.nodes must be

@@ -1,7 +1,12 @@
-# Three nodes behind the service windlass. Push the image of the Containerfile, name it below, then:
+# Three nodes behind the service windlass. Push the image of the Containerfile, name it and your domain below, then:
 #   windlass keys new 0 read+write+operate | tee owner.txt
 #   kubectl create secret generic windlass --from-literal=http-keys="$(awk '/^line/ { print $NF }' owner.txt)"
+#   for pod in windlass-{0,1,2}; do windlass cluster certify tls $pod=$pod.windlass-peers \
+#       --alias windlass --alias windlass.example.com --alias $pod.example.com; done
+#   kubectl create secret generic windlass-tls $(printf -- '--from-file=%s ' tls/authority.crt tls/windlass-*)
 #   kubectl apply -f kubernetes.yaml
+# To grow, give the next pod a certificate and a service, scale up, and run windlass cluster rebalance. To shrink, run
+# windlass cluster remove for the last pod, scale down, and delete its volume.
 apiVersion: v1
 kind: Service
 metadata:
@@ -24,8 +29,34 @@ spec:
   ports:
     - {name: peers, port: 7100}
 ---
-# Without peers.tls, anyone who reaches the port between the nodes is trusted as a node. Set peers.tls
-# if your network plugin does not enforce policies.
+# Kafka's clients connect to each node: point windlass-N.example.com at these services.
+apiVersion: v1
+kind: Service
+metadata:
+  name: windlass-0
+spec:
+  type: LoadBalancer
+  selector: {statefulset.kubernetes.io/pod-name: windlass-0}
+  ports: [{name: kafka, port: 9092}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: windlass-1
+spec:
+  type: LoadBalancer
+  selector: {statefulset.kubernetes.io/pod-name: windlass-1}
+  ports: [{name: kafka, port: 9092}]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: windlass-2
+spec:
+  type: LoadBalancer
+  selector: {statefulset.kubernetes.io/pod-name: windlass-2}
+  ports: [{name: kafka, port: 9092}]
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -34,7 +65,7 @@ spec:
   podSelector:
     matchLabels: {app: windlass}
   ingress:
-    - ports: [{port: 8080}, {port: 7070}]
+    - ports: [{port: 8080}, {port: 7070}, {port: 9092}]
     - ports: [{port: 7100}]
       from:
         - podSelector:
@@ -89,25 +120,36 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
             - name: WINDLASS_PEERS_NODES
-              value: windlass-0=windlass-0.windlass-peers:7100,windlass-1=windlass-1.windlass-peers:7100,windlass-2=windlass-2.windlass-peers:7100
+              value: >-
+                windlass-0=windlass-0.windlass-peers:7100, windlass-1=windlass-1.windlass-peers:7100,
+                windlass-2=windlass-2.windlass-peers:7100, $(WINDLASS_NODE_ID)=$(WINDLASS_NODE_ID).windlass-peers:7100
             - {name: WINDLASS_PEERS_LISTEN, value: 0.0.0.0}
-            - {name: WINDLASS_GROUPS_MONEY_PARTITIONS, value: "3"}
+            - {name: WINDLASS_PEERS_REPLICAS, value: "3"}
+            - {name: WINDLASS_PEERS_TLS_NAMES, value: "all"}
+            - {name: WINDLASS_PEERS_TLS_AUTHORITY, value: "/etc/windlass/tls/authority.crt"}
+            - {name: WINDLASS_PEERS_TLS_CERTIFICATE, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).crt"}
+            - {name: WINDLASS_PEERS_TLS_KEY, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).key"}
+            - {name: WINDLASS_HTTP_TLS_CERTIFICATE, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).crt"}
+            - {name: WINDLASS_HTTP_TLS_KEY, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).key"}
+            - {name: WINDLASS_HTTP_URL, value: "https://windlass.example.com"}
+            - {name: WINDLASS_QUEUE_PORT, value: "9092"}
+            - {name: WINDLASS_QUEUE_ADVERTISED, value: "$(WINDLASS_NODE_ID).example.com:9092"}
             - {name: WINDLASS_HTTP_KEYS_FILE, value: /etc/windlass/secrets/http-keys}
           ports:
             - {name: http, containerPort: 8080}
             - {name: binary, containerPort: 7070}
             - {name: peers, containerPort: 7100}
-          # With http.tls, add "scheme: HTTPS" to the probes.
+            - {name: kafka, containerPort: 9092}
           startupProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             periodSeconds: 2
             failureThreshold: 150
           livenessProbe:
-            httpGet: {path: /health/live, port: http}
+            httpGet: {path: /health/live, port: http, scheme: HTTPS}
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /health/ready, port: http}
+            httpGet: {path: /health/ready, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
           # The heap follows the limit of memory.
@@ -121,10 +163,13 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/windlass}
             - {name: secrets, mountPath: /etc/windlass/secrets, readOnly: true}
+            - {name: tls, mountPath: /etc/windlass/tls, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: secrets
           secret: {secretName: windlass}
+        - name: tls
+          secret: {secretName: windlass-tls}
         # Native libraries are unpacked here.
         - name: tmp
           emptyDir: {}

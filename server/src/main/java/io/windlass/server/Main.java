@@ -14,6 +14,7 @@ import io.windlass.server.config.Systems;
 import io.windlass.server.process.BuildInfo;
 import io.windlass.server.process.Hangup;
 import io.windlass.server.process.OwnName;
+import io.windlass.server.process.Systemd;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -141,6 +142,7 @@ public final class Main {
     private static void ready(NodeConfig config, int port) {
         System.out.println("ready " + config.http().address(port));
         System.out.flush();
+        new Thread(new Systemd(System.getenv())::ready, "notify").start();
     }
 
     private static void exit(Node node) {

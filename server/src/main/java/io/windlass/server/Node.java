@@ -114,6 +114,7 @@ final class Node {
                 features,
                 partitions::partition,
                 new Relays.Budget(config.memory().pool(MemoryPart.REPLIES)));
+        config.queue().advertised().ifPresent(others::advertise);
         others.whenUnknown(partitions::spokenTo);
     }
 
@@ -163,7 +164,7 @@ final class Node {
                 .compose(port -> startPeers()
                         .compose(done -> partitions.deploy())
                         .compose(done -> data.complete(partitions.placement()::isReplicated))
-                        .compose(done -> upgrade.atStart(config, partitions, vertx))
+                        .compose(done -> upgrade.atStart(config, partitions, data.isFoundedAlone(), vertx))
                         .compose(done -> alignShared())
                         .onSuccess(done -> service.open())
                         .compose(done -> partitions.deployOthers())

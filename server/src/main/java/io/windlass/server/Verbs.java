@@ -1,5 +1,6 @@
 package io.windlass.server;
 
+import io.windlass.server.admin.ClusterVerbs;
 import io.windlass.server.admin.KeysVerbs;
 import io.windlass.server.admin.NewKey;
 import io.windlass.server.admin.StatusVerb;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
             Verbs.Serve.class,
             StatusVerb.class,
             KeysVerbs.class,
+            ClusterVerbs.class,
             Backup.class,
             RestoreCommand.class,
             ReplayVerb.class,

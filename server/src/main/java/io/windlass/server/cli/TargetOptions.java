@@ -3,8 +3,10 @@ package io.windlass.server.cli;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.http.HttpClientOptions;
 import io.windlass.edge.listener.Address;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.nodeapi.NodeTrust;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -13,6 +15,7 @@ import io.windlass.server.settings.ValueFile;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -64,15 +67,25 @@ public final class TargetOptions {
     public NodeApi connect(Terminal terminal) throws IOException {
         Optional<Path> trusted =
                 authority.or(() -> terminal.variable("WINDLASS_CACERT").map(Path::of));
-        return connect(terminal, address(terminal), key(terminal), trusted);
+        Optional<Path> own = named(terminal).isPresent()
+                ? Optional.empty()
+                : settings(terminal)
+                        .filter(all -> !all.isDefault(Setting.HTTP_TLS_CERTIFICATE))
+                        .map(all -> Path.of(all.text(Setting.HTTP_TLS_CERTIFICATE)))
+                        .filter(Files::isReadable);
+        return connect(
+                terminal,
+                address(terminal),
+                key(terminal),
+                own.isPresent() ? NodeTrust.ofLocal(own.get(), trusted) : NodeTrust.of(trusted));
     }
 
     /** Creates a client of a node that has no keys and no TLS, whatever the options say. */
     public static NodeApi connectOpen(Terminal terminal, URI address) throws IOException {
-        return connect(terminal, address, "", Optional.empty());
+        return connect(terminal, address, "", NodeTrust.of(Optional.empty()));
     }
 
-    private static NodeApi connect(Terminal terminal, URI node, String key, Optional<Path> trusted) throws IOException {
+    private static NodeApi connect(Terminal terminal, URI node, String key, HttpClientOptions trusted) {
         FileSystemOptions noCache = new FileSystemOptions().setClassPathResolvingEnabled(false);
         Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(noCache));
         terminal.atEnd(vertx::close);
@@ -80,7 +93,7 @@ public final class TargetOptions {
     }
 
     URI address(Terminal terminal) throws VerbFailure {
-        String text = target.or(() -> terminal.variable("WINDLASS_TARGET")).orElseGet(() -> local(terminal));
+        String text = named(terminal).orElseGet(() -> local(terminal));
         String wrong = "--target is host:port or https://host:port";
         try {
             URI address = new URI(text.contains("://") ? text : "http://" + text);
@@ -98,18 +111,28 @@ public final class TargetOptions {
         }
     }
 
-    private String local(Terminal terminal) {
-        Settings settings;
+    private Optional<String> named(Terminal terminal) {
+        return target.or(() -> terminal.variable("WINDLASS_TARGET"));
+    }
+
+    private Optional<Settings> settings(Terminal terminal) {
         try {
-            settings = SettingsReader.ofVerb(file, terminal.variables(), Map.of());
+            return Optional.of(SettingsReader.ofVerb(file, terminal.variables(), Map.of()));
         } catch (SettingsException unreadable) {
             if (file.isPresent()) {
                 throw unreadable;
             }
             // The settings of an installed node may hold secrets, so most users cannot read them.
-            String port = Setting.HTTP_PORT.variable();
-            return "127.0.0.1:" + terminal.variable(port).orElse(Setting.HTTP_PORT.defaultValue());
+            return Optional.empty();
         }
+    }
+
+    private String local(Terminal terminal) {
+        String port = terminal.variable(Setting.HTTP_PORT.variable()).orElse(Setting.HTTP_PORT.defaultValue());
+        return settings(terminal).map(TargetOptions::listener).orElse("127.0.0.1:" + port);
+    }
+
+    private static String listener(Settings settings) {
         String host = settings.text(Setting.HTTP_HOST);
         int port = settings.number(Setting.HTTP_PORT, 0, PORT_MAX);
         boolean isAny = host.equals("0.0.0.0") || host.equals("::");

@@ -23,6 +23,9 @@ public final class GroupCounts {
     /** The second line of a new file, which the first two releases did not write. */
     private static final String OWNER = "# tenant 0 owns the node\n";
 
+    /** The third line of a new file, which the first three releases did not write. */
+    private static final String NAMES = "# certificates name their nodes\n";
+
     private final Disk disk;
 
     public GroupCounts(Disk disk) {
@@ -72,6 +75,12 @@ public final class GroupCounts {
         return !text.isEmpty() && !text.contains(OWNER);
     }
 
+    /** Whether a version began this data directory that took any certificate of the authority for a node. */
+    boolean hasUnnamedPeers() throws IOException {
+        String text = text(disk);
+        return !text.isEmpty() && !text.contains(NAMES);
+    }
+
     /** Whether a group has been founded here. */
     public boolean isFounded(PartitionGroup group) throws IOException {
         return kept(disk).getProperty(group.name()) != null;
@@ -81,8 +90,8 @@ public final class GroupCounts {
     public String found(PartitionGroup group) throws IOException {
         if (!isFounded(group)) {
             String before = text(disk);
-            String after =
-                    (before.isEmpty() ? RETENTION + OWNER : before) + group.name() + "=" + group.partitions() + "\n";
+            String after = (before.isEmpty() ? RETENTION + OWNER + NAMES : before) + group.name() + "="
+                    + group.partitions() + "\n";
             disk.replace(FILE, after.getBytes(StandardCharsets.UTF_8));
         }
         return group.name();

@@ -64,7 +64,8 @@ public enum GroupKind {
         return first;
     }
 
-    Optional<Setting> partitions() {
+    /** The setting with its number of partitions, if it may have several. */
+    public Optional<Setting> partitions() {
         return partitions;
     }
 

@@ -89,7 +89,7 @@ public record NodeConfig(
                 usual.waitNanos(),
                 state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
         return new NodeConfig(
-                PeerConfig.of(settings, groups.switchedOff()),
+                PeerConfig.of(settings, groups.switchedOff(), counts.hasUnnamedPeers()),
                 http,
                 BinaryConfig.of(settings, http.settings()),
                 resp(settings, http.settings()).filter(port -> systems.has(Systems.Name.LEADERBOARDS)),

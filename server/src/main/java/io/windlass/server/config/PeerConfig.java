@@ -1,5 +1,6 @@
 package io.windlass.server.config;
 
+import io.windlass.edge.cluster.NameCheck;
 import io.windlass.edge.cluster.PeerBounds;
 import io.windlass.edge.cluster.PeerSettings;
 import io.windlass.edge.cluster.PeerTls;
@@ -14,6 +15,7 @@ import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
  * @param nodes the peer addresses of all nodes, including this one; empty on a standalone node
  * @param listen the address to listen on, in place of this node's in {@code nodes}
  * @param tls the mutual TLS settings; if empty, every client of the port is trusted
+ * @param timeoutMillis the leader timeout
  * @param directoryPort the port of the leader directory; 0 disables it
  * @param placement the zone of this node and the number of replicas
  */
@@ -37,6 +40,7 @@ public record PeerConfig(
         Map<String, Address> nodes,
         Optional<Address> listen,
         Optional<PeerTls> tls,
+        int timeoutMillis,
         int directoryPort,
         PlacementSettings placement) {
     /** With more replicas every write waits for more disks, and a majority is not safer. */
@@ -44,6 +48,8 @@ public record PeerConfig(
 
     private static final int NODES_MAX = PeerSettings.NODES_MAX;
 
+    private static final int TIMEOUT_MILLIS_MIN = 300;
+    private static final int TIMEOUT_MILLIS_MAX = 30_000;
     private static final int RATE_MIN = 1 << 16;
 
     private static final int PORT_MAX = 65_535;
@@ -51,16 +57,16 @@ public record PeerConfig(
     private static final Pattern HOST = Pattern.compile("\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+");
     private static final Pattern NODE = Pattern.compile("(" + PeerSettings.NAME + ")=(" + HOST + "):([0-9]{1,5})");
 
-    static PeerConfig of(Settings settings) {
-        return of(settings, List.of());
+    /** The settings of a node without data. */
+    public static PeerConfig of(Settings settings) {
+        return of(settings, List.of(), false);
     }
 
-    static PeerConfig of(Settings settings, List<Integer> switchedOff) {
+    static PeerConfig of(Settings settings, List<Integer> switchedOff, boolean hasUnnamedPeers) {
         String node = settings.matching(Setting.NODE_ID, PeerSettings.NAME, NAME_FORM);
         Map<String, Address> nodes = new LinkedHashMap<>();
-        for (String line : settings.list(Setting.PEERS_NODES)) {
-            add(line, nodes);
-        }
+        // A template lists the first nodes and then its own, which may be one of them.
+        settings.list(Setting.PEERS_NODES).stream().distinct().forEach(line -> add(line, nodes));
         if (nodes.size() > NODES_MAX) {
             throw new SettingsException("peers.nodes has more than " + NODES_MAX + " nodes");
         }
@@ -72,7 +78,8 @@ public record PeerConfig(
                 settings.text(Setting.PEERS_NAME),
                 nodes,
                 listen(settings, nodes.get(node)),
-                tls(settings),
+                tls(settings, hasUnnamedPeers),
+                settings.number(Setting.PEERS_TIMEOUT_MILLIS, TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX),
                 settings.number(Setting.DIRECTORY_PORT, 0, PORT_MAX),
                 placement(settings, node, nodes, switchedOff));
     }
@@ -131,13 +138,17 @@ public record PeerConfig(
         Optional<Address> advertised = Optional.ofNullable(nodes.get(node)).filter(own -> nodes.size() > 1);
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new PeerSettings(common, node, bound, tls, PeerBounds.USUAL, advertised));
+                : Optional.of(new PeerSettings(
+                        common, node, bound, tls, PeerBounds.USUAL.withTimeout(timeoutMillis), advertised));
     }
 
     /** The members of the directory of leaders; empty if this node has none. */
     public Optional<DirectorySettings> directory() {
         Map<String, Address> members = alike(directoryPort, Placement.NONE);
-        return members.isEmpty() ? Optional.empty() : Optional.of(new DirectorySettings(cluster, node, members));
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DirectorySettings(
+                        cluster, node, members, listenHost().orElseThrow()));
     }
 
     /**
@@ -178,7 +189,11 @@ public record PeerConfig(
         return Optional.of(new Address(parts.group(1).replaceAll("[\\[\\]]", ""), port));
     }
 
-    private static Optional<PeerTls> tls(Settings settings) {
+    private static Optional<PeerTls> tls(Settings settings, boolean hasUnnamedPeers) {
+        String word =
+                settings.matching(Setting.PEERS_TLS_NAMES, "auto|all|newcomers|warn", "auto, all, newcomers or warn");
+        NameCheck usual = hasUnnamedPeers ? NameCheck.WARN : NameCheck.NEWCOMERS;
+        NameCheck names = word.equals("auto") ? usual : NameCheck.valueOf(word.toUpperCase(Locale.ROOT));
         String certificate = settings.text(Setting.PEERS_TLS_CERTIFICATE);
         String key = settings.text(Setting.PEERS_TLS_KEY);
         String authority = settings.text(Setting.PEERS_TLS_AUTHORITY);
@@ -188,7 +203,9 @@ public record PeerConfig(
         if (given.size() % 3 != 0) {
             throw new SettingsException("peers.tls.certificate, peers.tls.key and peers.tls.authority go together");
         }
-        return given.isEmpty() ? Optional.empty() : Optional.of(new PeerTls(new TlsFiles(certificate, key), authority));
+        return given.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PeerTls(new TlsFiles(certificate, key), authority, names));
     }
 
     private static void add(String line, Map<String, Address> nodes) {

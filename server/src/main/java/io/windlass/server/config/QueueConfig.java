@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * The settings of the message queue.
  *
  * @param wire the port for Kafka's clients, if there is one
- * @param advertised the address that a single node advertises, if it differs from the one that
+ * @param advertised the address that this node advertises, if it differs from the one that
  *     clients connect to
  * @param backend the Kafka cluster that stores the topics; empty if the node's logs do
  */
 public record QueueConfig(Optional<WireSettings> wire, Optional<Address> advertised, Optional<KafkaSettings> backend) {
-    private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+)]?:([1-9][0-9]{0,4})");
+    private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]{1,255})]?:([1-9][0-9]{0,4})");
 
     static QueueConfig of(Settings settings, Optional<WireSettings> wire) {
         String backend = settings.text(Setting.QUEUE_BACKEND);
@@ -48,9 +48,7 @@ public record QueueConfig(Optional<WireSettings> wire, Optional<Address> adverti
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
             throw new SettingsException("queue.advertised is host:port, not " + text);
         }
-        if (!settings.list(Setting.PEERS_NODES).isEmpty()) {
-            throw new SettingsException("queue.advertised is for a single node: a cluster uses peers.nodes");
-        }
+
         return Optional.of(new Address(parts.group(1), Integer.parseInt(parts.group(2))));
     }
 }

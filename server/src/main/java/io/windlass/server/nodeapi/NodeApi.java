@@ -11,11 +11,9 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -63,14 +61,11 @@ public final class NodeApi {
      * @param authority the PEM file that verifies the node, in place of the JVM's authorities
      */
     public NodeApi(Vertx vertx, URI node, String key, Optional<Path> authority) throws IOException {
-        HttpClientOptions options = new HttpClientOptions();
-        if (authority.isPresent()) {
-            if (!Files.isRegularFile(authority.get())) {
-                throw new IOException("there is no file " + authority.get());
-            }
-            options.setTrustOptions(
-                    new PemTrustOptions().addCertValue(Buffer.buffer(Files.readAllBytes(authority.get()))));
-        }
+        this(vertx, node, key, NodeTrust.of(authority));
+    }
+
+    /** Creates a client with the options of {@link NodeTrust}. */
+    public NodeApi(Vertx vertx, URI node, String key, HttpClientOptions options) {
         this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         this.vertx = vertx;
         this.node = node;
@@ -132,7 +127,8 @@ public final class NodeApi {
     private String failure(Throwable cause) {
         String place = node.getAuthority();
         if (cause instanceof SSLException) {
-            return "TLS with " + place + " failed: " + cause.getMessage() + "; name the node's authority with --cacert";
+            return "TLS with " + place + " failed: " + cause.getMessage()
+                    + "; --target must be a name in its certificate, and --cacert its authority";
         }
         if (cause instanceof ConnectException) {
             return "nothing answers at " + place + "; start a node with windlass serve, or name one with --target";

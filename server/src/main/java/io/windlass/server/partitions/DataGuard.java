@@ -44,6 +44,7 @@ public final class DataGuard {
 
     private volatile boolean isRestoring;
     private volatile boolean isComplete;
+    private volatile boolean isFoundedAlone;
     private volatile String clusterId = "";
     private List<ReplicaStatus> lastStandings = List.of();
     private int idleLooks;
@@ -75,6 +76,9 @@ public final class DataGuard {
         return vertx.executeBlocking(() -> {
                     Restore.begin(disk, entropy, node);
                     isRestoring = Restore.isUnderWay(disk);
+                    StoredName stored = StoredName.of(disk);
+                    stored.check(node, peers.isPresent());
+                    isFoundedAlone = stored.isFoundedAlone();
                     return Restore.cluster(disk);
                 })
                 .onSuccess(id -> {
@@ -96,6 +100,11 @@ public final class DataGuard {
             isComplete = true;
             return isRestoring ? awaitMost(isReplicated) : Future.succeededFuture();
         });
+    }
+
+    /** Whether the node has started with data that a single node began. */
+    public boolean isFoundedAlone() {
+        return isFoundedAlone;
     }
 
     /** The reason why a node waits before it opens. */

@@ -42,7 +42,7 @@ public record QueueNodes(
                 partitions,
                 config.groups().of(GroupKind.QUEUE),
                 config.peers().node(),
-                placement -> addresses(config, placement),
+                placement -> addresses(config, placement, peers),
                 name -> peers.map(others -> others.isReachable(name)).orElse(false),
                 cluster);
     }
@@ -103,11 +103,11 @@ public record QueueNodes(
         return nodes.stream().filter(ids::containsKey).map(ids::get).toList();
     }
 
-    private static Map<String, Address> addresses(NodeConfig config, Placement placement) {
+    private static Map<String, Address> addresses(NodeConfig config, Placement placement, Optional<PeerNetwork> peers) {
         int port = config.queue().wire().map(wire -> wire.address().port()).orElse(0);
-        return config.queue()
-                .advertised()
-                .map(address -> Map.of(config.peers().node(), address))
-                .orElseGet(() -> config.peers().alike(port, placement));
+        Map<String, Address> all = new TreeMap<>(config.peers().alike(port, placement));
+        peers.ifPresent(others -> all.putAll(others.brokers()));
+        config.queue().advertised().ifPresent(own -> all.put(config.peers().node(), own));
+        return all;
     }
 }

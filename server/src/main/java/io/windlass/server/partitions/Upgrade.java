@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,13 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
      * Raises the format where no operator has to agree: to the newest for new data, and otherwise to the oldest that
      * this build writes. Completes when the cluster writes at least that.
      */
-    public Future<Void> atStart(NodeConfig config, NodePartitions partitions, Vertx vertx) {
+    public Future<Void> atStart(NodeConfig config, NodePartitions partitions, boolean isFoundedAlone, Vertx vertx) {
+        // A single node writes the newest format without logging so, and keeps it when it gets peers.
+        boolean wasSingle =
+                peers.isPresent() && isFoundedAlone && service.format().inUse() == Formats.FIRST;
         boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
-        Future<Void> begun = isTracked && isNew(partitions) ? raiseNewData(vertx) : Future.succeededFuture();
+        Future<Void> begun =
+                wasSingle || (isTracked && isNew(partitions)) ? raiseNewData(vertx) : Future.succeededFuture();
         long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
         return begun.compose(done -> Future.<Void>future(raised -> raiseOldData(vertx, raised)))
                 .onComplete(done -> vertx.cancelTimer(warning));

@@ -99,6 +99,8 @@ public enum Setting {
     PEERS_TLS_CERTIFICATE("", Kind.PATH),
     PEERS_TLS_KEY("", Kind.PATH),
     PEERS_TLS_AUTHORITY("", Kind.PATH),
+    PEERS_TLS_NAMES("auto"),
+    PEERS_TIMEOUT_MILLIS("500"),
     DIRECTORY_PORT("0"),
     GROUPS_MONEY_PARTITIONS("1"),
     GROUPS_MONEY_PINNING("auto"),

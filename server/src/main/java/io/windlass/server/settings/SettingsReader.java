@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -90,14 +91,52 @@ public final class SettingsReader {
      * left to the node to refuse.
      */
     public static Settings ofVerb(Optional<Path> file, Map<String, String> variables, Map<String, String> assignments) {
+        return gather(file, variables, assignments).settings();
+    }
+
+    /** The file that a node reads unless another is named. */
+    public static Path usualFile() {
+        return Path.of(System.getProperty(HOME, "")).resolve(USUAL_FILE);
+    }
+
+    /** Like {@link #ofVerb}, for a verb that goes on to change the settings. */
+    public static SettingsReader gather(
+            Optional<Path> file, Map<String, String> variables, Map<String, String> assignments) {
         SettingsReader reader = new SettingsReader();
-        file.or(() -> Optional.of(reader.home.resolve(USUAL_FILE)).filter(path -> !Files.notExists(path)))
+        file.or(() -> Optional.of(usualFile()).filter(path -> !Files.notExists(path)))
                 .ifPresent(reader::file);
         Map<String, String> known = new HashMap<>(variables);
         known.keySet().removeIf(variable -> keyOf(variable).isEmpty());
         reader.environment(known);
         assignments.forEach((key, value) -> reader.set(key, value, reader.caller, "--set"));
-        return reader.settings();
+        return reader;
+    }
+
+    /** Sets a value. One that is unchanged stays in the file that holds it. */
+    public void put(Setting setting, String value) {
+        if (!settings().text(setting).equals(value)) {
+            valueFiles.remove(setting);
+            values.put(setting, value);
+        }
+    }
+
+    /** The text of a file with the values that are not the defaults. */
+    public String yaml() throws IOException {
+        Map<String, String> lines = new TreeMap<>();
+        valueFiles.forEach((setting, file) ->
+                lines.put(setting.key() + FILE_KEY, file.toAbsolutePath().toString()));
+        values.forEach((setting, value) -> {
+            if (!valueFiles.containsKey(setting) && !value.equals(setting.defaultValue())) {
+                lines.put(
+                        setting.key(),
+                        isPath(setting, value) ? Path.of(value).toAbsolutePath().toString() : value);
+            }
+        });
+        return new YAMLMapper().writeValueAsString(lines);
+    }
+
+    private static boolean isPath(Setting setting, String value) {
+        return setting.isPath() && !value.isEmpty() && !value.contains("://");
     }
 
     /** Reads the values of a YAML file. */
@@ -172,9 +211,8 @@ public final class SettingsReader {
             valueFiles.put(setting, base.resolve(value));
             return;
         }
-        boolean isPath = setting.isPath() && !value.isEmpty() && !value.contains("://");
         valueFiles.remove(setting);
-        values.put(setting, isPath ? base.resolve(value).toString() : value);
+        values.put(setting, isPath(setting, value) ? base.resolve(value).toString() : value);
     }
 
     /** The settings from all sources; reads the files of values that nothing has overridden. */

@@ -31,9 +31,9 @@ class ClusterSettingsTest {
                 .map(word -> word.replace(INSTALLED, CONF + "/"))
                 .toList();
         Disk disk = FileDisk.open(data);
-        String[] variable = entry("Environment").split("=", 2);
+
         for (String host : HOSTS) {
-            Map<String, String> variables = Map.of(variable[0], variable[1].replace("%l", host));
+            Map<String, String> variables = Map.of(Setting.NODE_ID.variable(), host);
             Settings settings = SettingsReader.read(arguments, variables);
             NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
             assertEquals(host, config.peers().node());

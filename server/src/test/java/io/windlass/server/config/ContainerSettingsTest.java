@@ -2,6 +2,7 @@ package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -29,6 +30,9 @@ class ContainerSettingsTest {
         JsonNode compose =
                 new YAMLMapper().readTree(FILES.resolve("compose.yaml").toFile());
         for (Map.Entry<String, JsonNode> service : compose.path("services").properties()) {
+            if (service.getValue().has("profiles")) {
+                continue;
+            }
             Map<String, String> variables = new HashMap<>();
             for (JsonNode some :
                     List.of(compose.path("x-settings"), service.getValue().path("environment"))) {
@@ -38,7 +42,7 @@ class ContainerSettingsTest {
             }
             assertPeer(service.getKey(), service.getKey(), variables);
         }
-        assertEquals(3, compose.path("services").size());
+        assertEquals(4, compose.path("services").size());
     }
 
     @Test
@@ -46,23 +50,30 @@ class ContainerSettingsTest {
         String[] documents = Files.readString(FILES.resolve("kubernetes.yaml")).split("\n---\n", -1);
         JsonNode set = new YAMLMapper().readTree(documents[documents.length - 1]);
         assertEquals(3, set.at("/spec/replicas").asInt());
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < 4; i++) {
             String pod = set.at("/metadata/name").asText() + "-" + i;
             Map<String, String> variables = new HashMap<>();
             for (JsonNode one : set.at("/spec/template/spec/containers/0/env")) {
-                variables.put(one.path("name").asText(), one.path("value").asText(pod));
+                variables.put(
+                        one.path("name").asText(), one.path("value").asText(pod).replace("$(WINDLASS_NODE_ID)", pod));
             }
             assertPeer(pod, pod + "." + set.at("/spec/serviceName").asText(), variables);
         }
     }
 
     private static void assertPeer(String node, String host, Map<String, String> variables) {
-        PeerConfig peers = PeerConfig.of(new SettingsReader()
+        Settings settings = new SettingsReader()
                 .environment(variables)
                 .arguments(List.of("--set", "http.keys="))
-                .settings());
+                .settings();
+        PeerConfig peers = PeerConfig.of(settings);
         assertEquals(node, peers.node());
-        assertEquals(3, peers.names().size());
+        assertEquals(node.equals("windlass-3") ? 4 : 3, peers.names().size());
+        assertEquals(3, peers.placement().replicas());
+        assertTrue(settings.isDefault(Setting.GROUPS_MONEY_PARTITIONS));
+        assertTrue(peers.tls().orElseThrow().own().key().endsWith("/" + node + ".key"));
+        assertEquals(peers.tls().orElseThrow().own().certificate(), settings.text(Setting.HTTP_TLS_CERTIFICATE));
+        assertTrue(QueueConfig.of(settings, Optional.empty()).advertised().isPresent());
         assertEquals(host, peers.nodes().get(node).host());
         assertEquals(Optional.of("0.0.0.0"), peers.listenHost());
     }

@@ -29,7 +29,7 @@ class GroupsTest {
         try (FusedNode node = new FusedNode(directory)) {
             Client http = node.client();
             assertEquals(
-                    "# retention by default\n# tenant 0 owns the node\nmoney=1\n",
+                    "# retention by default\n# tenant 0 owns the node\n# certificates name their nodes\nmoney=1\n",
                     Files.readString(directory.resolve("groups")));
             read(http, 7).expect(200).has("/value", "7");
             http.get("/v1/info").has("/groups/1/name", "metrics").has("/partitions/1/partition", "3001");

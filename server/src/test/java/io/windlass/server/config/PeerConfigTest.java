@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.edge.cluster.NameCheck;
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.listener.Address;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import io.windlass.server.settings.SettingsReader;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,5 +82,23 @@ class PeerConfigTest {
 
     private static PeerConfig config(String node, String nodes) {
         return PeerConfig.of(new Settings(Map.of(Setting.NODE_ID, node, Setting.PEERS_NODES, nodes)));
+    }
+
+    @Test
+    void onlyTheDataOfAnEarlierReleaseTakesAnyCertificate(@TempDir Path data) throws IOException {
+        Settings settings = new Settings(Map.of(
+                Setting.PEERS_TLS_CERTIFICATE, "c", Setting.PEERS_TLS_KEY, "k", Setting.PEERS_TLS_AUTHORITY, "a"));
+        try (FileDisk disk = FileDisk.open(data)) {
+            GroupCounts counts = new GroupCounts(disk);
+            counts.found(NodeConfig.of(settings, counts).money());
+            assertEquals(
+                    NameCheck.NEWCOMERS,
+                    NodeConfig.of(settings, counts).peers().tls().orElseThrow().names());
+
+            Files.writeString(data.resolve(GroupCounts.FILE), "money=1\n");
+            assertEquals(
+                    NameCheck.WARN,
+                    NodeConfig.of(settings, counts).peers().tls().orElseThrow().names());
+        }
     }
 }

@@ -45,6 +45,7 @@ final class Libraries {
                         List.of("com.google.protobuf", "io.opentelemetry.proto"),
                         "metrics.ingest",
                         "metrics.api"),
+                library("Bouncy Castle", List.of("org.bouncycastle"), "server.admin"),
                 library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
                 library("OpeningHoursParser", List.of("ch.poole"), "features.places"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),

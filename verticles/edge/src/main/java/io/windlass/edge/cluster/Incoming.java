@@ -3,6 +3,7 @@ package io.windlass.edge.cluster;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.windlass.base.wire.Sink;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,13 +27,14 @@ final class Incoming implements PeerSocket.End {
     private final MessageDispatcher arrivals;
     private final Owner owner;
     private final PeerSocket line;
+    private final Optional<X509Certificate> shown;
     private Optional<Peer> from = Optional.empty();
     private long turns;
 
     /** Receives the connection's lifecycle events. */
     interface Owner {
         /** The reason why a node that has said hello is refused; empty if it is accepted. */
-        Optional<String> refusal(PeerHello hello);
+        Optional<String> refusal(PeerHello hello, Optional<X509Certificate> shown);
 
         /** Called when a hello is accepted; returns the peer that sent it. */
         Peer welcome(Incoming connection, PeerHello hello);
@@ -45,6 +47,7 @@ final class Incoming implements PeerSocket.End {
         this.settings = settings;
         this.arrivals = arrivals;
         this.owner = owner;
+        this.shown = NameCheck.shown(socket);
         this.line = new PeerSocket(socket, settings.bounds().waitingBytesMax(), this);
     }
 
@@ -60,9 +63,9 @@ final class Incoming implements PeerSocket.End {
     /** Called on every tick; closes the connection on an idle or handshake timeout. */
     void turn() {
         turns++;
-        if (line.turn() > PeerVerticle.SILENT_TURNS_MAX) {
+        if (line.turn() > settings.bounds().silentTurnsMax()) {
             line.close(Reasons.SILENT);
-        } else if (from.isEmpty() && turns > PeerVerticle.SILENT_TURNS_MAX) {
+        } else if (from.isEmpty() && turns > settings.bounds().silentTurnsMax()) {
             line.close("it sends no handshake");
         }
     }
@@ -99,7 +102,7 @@ final class Incoming implements PeerSocket.End {
             line.close("it sends no handshake");
             return;
         }
-        Optional<String> refusal = owner.refusal(hello.get());
+        Optional<String> refusal = owner.refusal(hello.get(), shown);
         if (refusal.isPresent()) {
             byte[] why = refusal.get().getBytes(StandardCharsets.UTF_8);
             line.end(Frame.of(FrameKind.REFUSED, 0, why), refusal.get());

@@ -108,7 +108,7 @@ final class Outgoing implements PeerSocket.End {
      * Called on every tick: pings and expires calls, or closes a connection that has gone silent.
      */
     void turn(long nowNanos) {
-        if (line.turn() > PeerVerticle.SILENT_TURNS_MAX) {
+        if (line.turn() > settings.bounds().silentTurnsMax()) {
             line.close(Reasons.SILENT);
         } else if (isGreeted) {
             byte[] own = data.cluster().getBytes(StandardCharsets.UTF_8);

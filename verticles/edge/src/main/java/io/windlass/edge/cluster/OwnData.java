@@ -1,9 +1,13 @@
 package io.windlass.edge.cluster;
 
+import io.windlass.edge.listener.Address;
+import java.util.Optional;
+
 /** The state of this node's data, which its peers check. Any thread. */
 final class OwnData {
     private volatile String cluster = "";
     private volatile boolean isPlaced;
+    private volatile Optional<Address> broker = Optional.empty();
 
     /** The id of the cluster that the data belongs to; empty for no data. */
     String cluster() {
@@ -27,5 +31,14 @@ final class OwnData {
 
     void placed() {
         isPlaced = true;
+    }
+
+    /** The address that the node advertises to Kafka's clients. */
+    Optional<Address> broker() {
+        return broker;
+    }
+
+    void broker(Address address) {
+        broker = Optional.of(address);
     }
 }

@@ -40,4 +40,9 @@ final class PartitionLink implements ReplicaLink {
         receiver.ifPresent(old -> arrivals.close(partition, old));
         receiver = Optional.empty();
     }
+
+    @Override
+    public int timeoutMillis() {
+        return network.timeoutMillis();
+    }
 }

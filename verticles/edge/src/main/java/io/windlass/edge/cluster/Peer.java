@@ -6,6 +6,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.windlass.base.retry.Backoff;
 import io.windlass.edge.listener.Address;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -24,12 +25,14 @@ final class Peer implements Outgoing.Owner {
     private final PeerSettings settings;
     private final PeerMeters meters;
     private final Vertx vertx;
+    private final PeerIdentity identity;
     private Optional<NetClient> client = Optional.empty();
     private Optional<Outgoing> opened = Optional.empty();
     private volatile Optional<Outgoing> greeted = Optional.empty();
     private final OwnData ownData;
     private volatile Address address;
     private volatile int format;
+    private volatile Optional<Address> broker = Optional.empty();
     private volatile String data = "";
     private volatile Optional<Long> aheadNanos = Optional.empty();
     private String lastError = "";
@@ -44,6 +47,7 @@ final class Peer implements Outgoing.Owner {
         this.settings = settings;
         this.meters = meters;
         this.vertx = vertx;
+        this.identity = new PeerIdentity(settings, name);
     }
 
     String name() {
@@ -57,6 +61,16 @@ final class Peer implements Outgoing.Owner {
     /** Sets the address of the next connection. */
     void address(Address other) {
         address = other;
+    }
+
+    /** The address that it advertises to Kafka's clients, if it has reported one. Any thread. */
+    Optional<Address> broker() {
+        return broker;
+    }
+
+    /** The reason why the holder of a certificate is not taken for this peer. */
+    Optional<String> refusal(X509Certificate shown) {
+        return identity.refusal(shown, address.host());
     }
 
     PeerMeters meters() {
@@ -105,6 +119,7 @@ final class Peer implements Outgoing.Owner {
 
     /** Handles the peer's hello. The peer is up, so a pending reconnect skips its backoff. */
     void heard(PeerHello hello) {
+        broker = hello.caller().flatMap(PeerHello.Caller::broker);
         format = hello.format();
         if (timer >= 0 && vertx.cancelTimer(timer)) {
             dial();
@@ -165,8 +180,10 @@ final class Peer implements Outgoing.Owner {
     }
 
     private void opened(NetSocket socket) {
-        if (client.isEmpty()) {
+        Optional<String> refusal = NameCheck.shown(socket).flatMap(this::refusal);
+        if (client.isEmpty() || refusal.isPresent()) {
             socket.close();
+            refusal.ifPresent(why -> lost("it " + why));
             return;
         }
         Outgoing connection = new Outgoing((NetSocketInternal) socket, settings, meters, ownData, this);

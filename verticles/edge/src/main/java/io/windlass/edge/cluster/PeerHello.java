@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * The handshake message of a connecting node. Layout: magic u32, version u16, three strings, format
- * u16, a fourth string, and the caller: host string, port u16, placed u8. Each string is prefixed
+ * u16, a fourth string, and the caller: host string, port u16, placed u8, and optionally the host
+ * and port of its broker. Each string is prefixed
  * with its byte length (u16). The frame and the first two fields are the same in every version, and
  * appending a field needs no new version.
  *
@@ -41,8 +42,9 @@ record PeerHello(
      *
      * @param address its peer port
      * @param isPlaced whether it has a placement
+     * @param broker the address that it advertises to Kafka's clients
      */
-    record Caller(Address address, boolean isPlaced) {}
+    record Caller(Address address, boolean isPlaced, Optional<Address> broker) {}
 
     PeerHello(int version, String cluster, String from, String to, int format, String data) {
         this(version, cluster, from, to, format, data, Optional.empty());
@@ -57,7 +59,7 @@ record PeerHello(
                 to,
                 FormatFeature.NEWEST,
                 data.cluster(),
-                settings.advertised().map(own -> new Caller(own, data.isPlaced())));
+                settings.advertised().map(own -> new Caller(own, data.isPlaced(), data.broker())));
     }
 
     /** Parses {@code payload}; empty if it is not a hello. */
@@ -85,7 +87,10 @@ record PeerHello(
     }
 
     private static Optional<Caller> caller(Source source) {
-        return Optional.of(new Caller(new Address(source.text(), source.u16()), source.u8() == 1));
+        return Optional.of(new Caller(
+                new Address(source.text(), source.u16()),
+                source.u8() == 1,
+                source.remaining() > 0 ? Optional.of(new Address(source.text(), source.u16())) : Optional.empty()));
     }
 
     byte[] write() {
@@ -99,6 +104,8 @@ record PeerHello(
                 .text(data);
         caller.ifPresent(
                 own -> sink.text(own.address().host()).u16(own.address().port()).u8(own.isPlaced() ? 1 : 0));
+        caller.flatMap(Caller::broker)
+                .ifPresent(broker -> sink.text(broker.host()).u16(broker.port()));
         return sink.toBytes();
     }
 

@@ -34,6 +34,7 @@ public final class PeerNetwork implements PeerCalls {
 
     private final Vertx vertx;
     private final String node;
+    private final int timeoutMillis;
     private final MessageDispatcher arrivals = new MessageDispatcher();
     private final Map<String, Peer> peers;
     private final PeerRoster roster;
@@ -45,6 +46,7 @@ public final class PeerNetwork implements PeerCalls {
     public PeerNetwork(Vertx vertx, PeerSettings settings, MeterRegistry registry) {
         this.vertx = vertx;
         this.node = settings.node();
+        this.timeoutMillis = settings.bounds().timeoutMillis();
         this.roster = new PeerRoster(vertx, settings, data, registry);
         this.peers = roster.peers();
         this.verticle = new PeerVerticle(settings, roster, arrivals);
@@ -160,6 +162,22 @@ public final class PeerNetwork implements PeerCalls {
     /** The clock offsets between this node and its connected peers. */
     public ClockOffsets clocks() {
         return ClockSkewLog.offsets(node, peers);
+    }
+
+    /** Tells the peers where Kafka's clients reach this node. Call before the start. */
+    public void advertise(Address broker) {
+        data.broker(broker);
+    }
+
+    /** The addresses that peers advertise to Kafka's clients, by name. */
+    public Map<String, Address> brokers() {
+        Map<String, Address> all = new TreeMap<>();
+        peers.forEach((name, peer) -> peer.broker().ifPresent(address -> all.put(name, address)));
+        return all;
+    }
+
+    int timeoutMillis() {
+        return timeoutMillis;
     }
 
     void send(String node, Frame frame) {

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.windlass.edge.listener.Address;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,22 @@ final class PeerRoster {
                         ? Optional.empty()
                         : Optional.of("has data of another cluster"))
                 .map(why -> "node " + hello.from() + " " + why);
+    }
+
+    /** The reason why the holder of a certificate is not taken for the sender of a hello. */
+    Optional<String> refusalOfName(PeerHello hello, X509Certificate shown) {
+        String name = hello.from();
+        Peer known = peers.get(name);
+        if (known != null) {
+            return known.refusal(shown).map(why -> "node " + name + " " + why);
+        }
+        // A newcomer chooses its address itself. To a node without data, the unknown callers are the members.
+        Optional<String> host = hello.caller()
+                .filter(any -> own.cluster().isEmpty())
+                .map(caller -> caller.address().host());
+        return settings.names() == NameCheck.WARN || NameCheck.names(shown, name, host)
+                ? Optional.empty()
+                : Optional.of("node " + name + " " + NameCheck.complaint(shown, name));
     }
 
     /** The peer that has sent an accepted hello. */

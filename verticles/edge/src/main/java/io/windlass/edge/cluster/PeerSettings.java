@@ -55,6 +55,10 @@ public record PeerSettings(
         this(cluster, node, nodes, tls, bounds, Optional.empty());
     }
 
+    NameCheck names() {
+        return tls.map(PeerTls::names).orElse(NameCheck.WARN);
+    }
+
     NetServerOptions serverOptions() {
         Address own = nodes.get(node);
         NetServerOptions options =

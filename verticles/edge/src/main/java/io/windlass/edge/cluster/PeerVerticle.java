@@ -7,6 +7,7 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import io.windlass.edge.listener.Certificates;
+import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,10 @@ import org.slf4j.LoggerFactory;
 
 /** The loop of a {@link PeerNetwork}: all connections to other nodes, in both directions. */
 final class PeerVerticle extends VerticleBase implements Incoming.Owner {
-    /**
-     * The number of ticks without input after which a connection is considered dead: one second.
-     */
-    static final int SILENT_TURNS_MAX = 10;
+    static final long TURN_MILLIS = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerVerticle.class);
-    private static final long TURN_MILLIS = 100;
+
     private static final int UNIDENTIFIED_MAX = 100;
     private static final int LOGGED_REFUSALS_MAX = 100;
 
@@ -75,8 +73,10 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
     }
 
     @Override
-    public Optional<String> refusal(PeerHello hello) {
-        return hello.refusal(settings).or(() -> roster.refusal(hello));
+    public Optional<String> refusal(PeerHello hello, Optional<X509Certificate> shown) {
+        return hello.refusal(settings)
+                .or(() -> shown.flatMap(one -> roster.refusalOfName(hello, one)))
+                .or(() -> roster.refusal(hello));
     }
 
     /** Replaces any older connection from the same node. */
@@ -115,7 +115,9 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
             return Future.succeededFuture();
         }
         PeerTls files = settings.tls().get();
+        PeerIdentity identity = new PeerIdentity(settings, settings.node());
         Certificates.Receiver receiver = contents -> files.options(vertx, contents)
+                .compose(both -> identity.checkOwn(contents.get(0)).map(both))
                 .compose(both -> server.updateSSLOptions(both.server(), true)
                         .compose(done -> client.updateSSLOptions(both.client())));
         return new Certificates(vertx, files.paths(), receiver).watch();

@@ -4,10 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ServerSSLOptions;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,11 +67,27 @@ public final class Certificates {
 
     /** Creates the watcher for a server's certificate. */
     static Certificates of(Vertx vertx, TlsFiles files, BiFunction<ServerSSLOptions, Boolean, Future<Boolean>> update) {
+        AtomicBoolean hasOne = new AtomicBoolean();
         return new Certificates(
                 vertx,
                 files.paths(),
                 contents -> files.pair(vertx, contents.get(0), contents.get(1))
-                        .compose(pair -> update.apply(TlsFiles.options(pair), true)));
+                        .compose(pair -> check(files, contents.get(0), hasOne.getAndSet(true))
+                                .compose(done -> update.apply(TlsFiles.options(pair), true))));
+    }
+
+    /** A certificate that clients would reject replaces no other. It does not keep a replica from starting. */
+    private static Future<Void> check(TlsFiles files, Buffer chain, boolean isRenewal) {
+        try {
+            SelfHandshake.checkForServer(chain);
+        } catch (CertificateException e) {
+            String fault = "clients reject the certificate in " + files.certificate() + ": " + e.getMessage();
+            if (isRenewal) {
+                return Future.failedFuture(fault);
+            }
+            LOG.warn("{}", fault);
+        }
+        return Future.succeededFuture();
     }
 
     /** Loads the files and reloads them on every change until the verticle is undeployed. */
@@ -90,8 +108,8 @@ public final class Certificates {
     }
 
     private Future<Void> take(List<Buffer> contents) {
-        seen = contents;
-        return receiver.take(contents).mapEmpty();
+        // Refused files are tried again, since a certificate may not be valid yet.
+        return receiver.take(contents).onSuccess(done -> seen = contents).mapEmpty();
     }
 
     private void logReloaded(List<Buffer> contents) {
@@ -107,6 +125,6 @@ public final class Certificates {
     }
 
     private boolean isUnlogged(String mark) {
-        return !mark.equals(LOGGED.put(paths.get(0), mark));
+        return !mark.equals(LOGGED.put(paths.toString(), mark));
     }
 }

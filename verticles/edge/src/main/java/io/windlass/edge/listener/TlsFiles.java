@@ -6,10 +6,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import javax.net.ssl.SSLException;
 
 /**
  * The files that TLS needs; changes are picked up while the server runs.
@@ -34,10 +36,12 @@ public record TlsFiles(String certificate, String key) {
         PemKeyCertOptions pair =
                 new PemKeyCertOptions().addCertValue(certificateContent).addKeyValue(keyContent);
         return vertx.executeBlocking(() -> {
-            if (KeyMatch.fits(vertx, pair)) {
+            try {
+                SelfHandshake.run(vertx, pair, new PemTrustOptions().addCertValue(certificateContent), false);
                 return pair;
+            } catch (SSLException e) {
+                throw new IOException("the key in " + key + " is not that of the certificate in " + certificate, e);
             }
-            throw new IOException("the key in " + key + " is not that of the certificate in " + certificate);
         });
     }
 

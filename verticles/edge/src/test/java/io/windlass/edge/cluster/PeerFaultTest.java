@@ -212,14 +212,14 @@ class PeerFaultTest {
         cluster.start("b");
         cluster.awaitConnected("a", "b");
         Outgoing idle = cluster.connection("a", "b");
-        Await.until(() -> cluster.node("a").pings("b") > 2 * PeerVerticle.SILENT_TURNS_MAX);
+        Await.until(() -> cluster.node("a").pings("b") > 2 * PeerBounds.USUAL.silentTurnsMax());
         assertEquals(idle, cluster.connection("a", "b"));
     }
 
     @Test
     void whatANodeDoesNotTakeIsDroppedAndTheNodeIsLeft() throws IOException {
         try (ServerSocket listening = listenAs("b")) {
-            PeerBounds small = new PeerBounds(1 << 20, 4 << 20, 10);
+            PeerBounds small = new PeerBounds(1 << 20, 4 << 20, 10, 500);
             ReplicaLink link = cluster.start("a", settings -> Cluster.bounded(settings, small))
                     .link(1);
             link.open((node, message) -> {});
@@ -255,7 +255,7 @@ class PeerFaultTest {
 
     @Test
     void anAnswerIsNotWaitedForWithoutEnd() {
-        PeerBounds hasty = new PeerBounds(1_024, 1_024, 2);
+        PeerBounds hasty = new PeerBounds(1_024, 1_024, 2, 500);
         cluster.start("a", settings -> Cluster.bounded(settings, hasty));
         Queue<Integer> asked = new ConcurrentLinkedQueue<>();
         cluster.start("b").serve((node, request, onAnswer) -> asked.add(request.length));

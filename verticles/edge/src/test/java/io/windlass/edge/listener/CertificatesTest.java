@@ -1,7 +1,6 @@
 package io.windlass.edge.listener;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,10 +8,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ServerSSLOptions;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,20 +61,20 @@ class CertificatesTest {
     }
 
     @Test
-    void eachKindOfKeyIsCompared() throws GeneralSecurityException {
-        List<KeyPair> pairs = List.of(rsa(), rsa(), curve("secp256r1"), curve("secp256r1"), curve("secp384r1"));
-        for (KeyPair one : pairs) {
-            assertTrue(KeyMatch.fits(one.getPublic(), one.getPrivate()));
-            pairs.stream().filter(other -> other != one).forEach(other -> assertFalse(fits(one, other)));
-        }
-    }
+    void aCertificateThatClientsWouldRejectReplacesNoOther() throws Exception {
+        TestCertificate first = TestCertificate.make(directory, "first").write(Instant.EPOCH);
+        Certificates certificates = Certificates.of(vertx, first.files(), this::take);
+        await(certificates.watch());
+        TestAuthority authority = TestAuthority.make(directory, "authority");
 
-    private static boolean fits(KeyPair certified, KeyPair own) {
-        try {
-            return KeyMatch.fits(certified.getPublic(), own.getPrivate());
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError(e);
+        for (TestCertificate bad : List.of(
+                authority.sign("expired", "-startdate", "-1y"), authority.sign("client", "-ext", "eku=clientAuth"))) {
+            new TestCertificate(directory, bad.store(), bad.certificate()).write(Instant.EPOCH);
+            String why = assertThrows(CompletionException.class, () -> await(certificates.look()))
+                    .getMessage();
+            assertTrue(why.contains("clients reject"), why);
         }
+        assertEquals(1, taken.size());
     }
 
     private Future<Boolean> take(ServerSSLOptions options, boolean force) {
@@ -89,17 +84,5 @@ class CertificatesTest {
 
     private static void await(Future<Void> future) {
         future.toCompletionStage().toCompletableFuture().join();
-    }
-
-    private static KeyPair rsa() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(1_024);
-        return generator.generateKeyPair();
-    }
-
-    private static KeyPair curve(String name) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(new ECGenParameterSpec(name));
-        return generator.generateKeyPair();
     }
 }

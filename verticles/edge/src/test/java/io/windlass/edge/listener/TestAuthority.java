@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * Signs certificates of a test.
@@ -29,10 +30,22 @@ public record TestAuthority(Path directory) {
     }
 
     /** Signs a certificate of this name and writes its files. */
-    public TestCertificate sign(String name) throws Exception {
-        Path own = Files.createDirectory(directory.resolve(name));
+    public TestCertificate sign(String name, String... options) throws Exception {
+        Path own = Files.createTempDirectory(directory, name);
         Path store = Files.copy(directory.resolve(STORE), own.resolve("node.p12"));
-        TestCertificate.keytool(store, "-genkeypair", "-alias", "node", "-dname", "CN=" + name, "-signer", "authority");
+        TestCertificate.keytool(
+                store,
+                Stream.concat(
+                                Stream.of(
+                                        "-genkeypair",
+                                        "-alias",
+                                        "node",
+                                        "-dname",
+                                        "CN=" + name,
+                                        "-signer",
+                                        "authority"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
         return new TestCertificate(own, load(store), certificate(store, "node")).write(Instant.EPOCH);
     }
 

@@ -51,4 +51,9 @@ public final class RoundLink implements ReplicaLink {
     public void close() {
         link.close();
     }
+
+    @Override
+    public int timeoutMillis() {
+        return link.timeoutMillis();
+    }
 }

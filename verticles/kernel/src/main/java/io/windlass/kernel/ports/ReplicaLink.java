@@ -9,6 +9,9 @@ import java.util.List;
  * connection broke in between. Nothing is kept for a node that cannot be reached.
  */
 public interface ReplicaLink {
+    /** The default leader timeout. */
+    int TIMEOUT_MILLIS = 500;
+
     /** The link of a partition that has one replica. */
     ReplicaLink NONE = new ReplicaLink() {
         @Override
@@ -45,6 +48,11 @@ public interface ReplicaLink {
 
     /** Whether there is a connection to a node now. Any thread. */
     boolean isReachable(String node);
+
+    /** The leader timeout: the silence on this network after which a replica counts as lost. */
+    default int timeoutMillis() {
+        return TIMEOUT_MILLIS;
+    }
 
     /** Stops sending and receiving. */
     void close();

@@ -24,8 +24,7 @@ import java.util.function.LongConsumer;
  * <p>Used on the Raft loop.
  */
 final class Confirmations {
-    /** The timeout of a round, after which the message or the leader is presumed lost. */
-    private static final long WAIT_NANOS = 500_000_000L;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final String self;
     private final ReplicaLink link;
@@ -106,7 +105,7 @@ final class Confirmations {
             link.send(
                     Member.node(leader.get()),
                     List.of(question.open(8).u64(number).toBytes()));
-            tasks.after(WAIT_NANOS, () -> giveUp(node, number));
+            tasks.after(link.timeoutMillis() * NANOS_PER_MILLI, () -> giveUp(node, number));
         } else {
             giveUp(node, number);
         }

@@ -12,7 +12,7 @@ import io.windlass.kernel.raft.replica.Member;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -38,21 +38,21 @@ final class HandOver {
     private final RaftTasks tasks;
     private final Leadership leadership;
     private final Predicate<String> isWrong;
-    private final LongSupplier now;
+    private final LongPredicate isLost;
     private final Runnable onLeft;
     private int elections;
 
     /**
      * @param isWrong whether the clock of a node is wrong: it would not take the lead
-     * @param now the time in milliseconds as MicroRaft counts it
+     * @param isLost whether the leader timeout has passed since a time of MicroRaft's clock
      * @param onLeft called when the transfer ends or is abandoned, so that a member that still
      *     leads can resume
      */
-    HandOver(RaftTasks tasks, Leadership leadership, Predicate<String> isWrong, LongSupplier now, Runnable onLeft) {
+    HandOver(RaftTasks tasks, Leadership leadership, Predicate<String> isWrong, LongPredicate isLost, Runnable onLeft) {
         this.tasks = tasks;
         this.leadership = leadership;
         this.isWrong = isWrong;
-        this.now = now;
+        this.isLost = isLost;
         this.onLeft = onLeft;
     }
 
@@ -123,7 +123,7 @@ final class HandOver {
     /** Whether {@code follower} has stopped responding, even though it may be up to date. */
     private boolean isSilent(RaftNodeReport report, RaftEndpoint follower) {
         Long heard = report.getHeartbeatTimestamps().get(follower);
-        return heard != null && now.getAsLong() - heard > Library.LOST_MILLIS;
+        return heard != null && isLost.test(heard);
     }
 
     private static String node(RaftEndpoint member) {

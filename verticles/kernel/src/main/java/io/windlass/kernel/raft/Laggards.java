@@ -15,6 +15,7 @@ final class Laggards {
     private static final long PATIENCE_NANOS = 60_000_000_000L;
 
     private final Clock clock;
+    private final long lostMillis;
     private final Map<Object, Heard> heard = new HashMap<>();
 
     /** By node, the time of the first JOIN since its present member was last heard. */
@@ -22,7 +23,8 @@ final class Laggards {
 
     private record Heard(long index, long atNanos) {}
 
-    Laggards(Clock clock) {
+    Laggards(Clock clock, long lostMillis) {
+        this.lostMillis = lostMillis;
         this.clock = clock;
     }
 
@@ -51,6 +53,6 @@ final class Laggards {
         long answered = report.getHeartbeatTimestamps().getOrDefault(earlier, now);
         long since = contestedMillis.merge(
                 Member.node(earlier.getId().toString()), now, (first, latest) -> answered > first ? latest : first);
-        return now - since > Library.LOST_MILLIS / 2;
+        return now - since > lostMillis / 2;
     }
 }

@@ -30,13 +30,7 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
     private static final int PENDING_ENTRIES = 2_000;
     private static final int HEARTBEAT_SECONDS = 1;
 
-    /** The leader timeout: half a second of real time. */
-    private static final int LEADER_LOST_SECONDS = 5;
-
-    /** The leader timeout in MicroRaft's scaled milliseconds. */
-    static final long LOST_MILLIS = TimeUnit.SECONDS.toMillis(LEADER_LOST_SECONDS);
-
-    private static final int ELECTION_MILLIS = 1_000;
+    private static final int ELECTIONS_PER_TIMEOUT = 5;
 
     Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, RaftRounds rounds) {
         this(world, settings, tasks, rounds, new RoundLink(world.link(), rounds));
@@ -57,6 +51,15 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
         return new ScaledClock(world.clock()).millis();
     }
 
+    /** The leader timeout in the library's milliseconds. */
+    long lostMillis() {
+        return (long) link.timeoutMillis() * ScaledClock.FACTOR;
+    }
+
+    boolean isLost(long heardMillis) {
+        return millis() - heardMillis > lostMillis();
+    }
+
     Digests digests(String self) {
         return new Digests(self, settings::others, link());
     }
@@ -66,7 +69,7 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
     }
 
     SilentLeader silentLeader(Leadership leadership, Runnable onSilence) {
-        long patience = TimeUnit.SECONDS.toNanos(LEADER_LOST_SECONDS) / ScaledClock.FACTOR;
+        long patience = TimeUnit.MILLISECONDS.toNanos(link.timeoutMillis());
         return new SilentLeader(world.clock(), tasks, leadership, patience, onSilence);
     }
 
@@ -122,8 +125,8 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
         int interval = settings.snapshotInterval();
         return RaftConfig.newBuilder()
                 .setLeaderHeartbeatPeriodSecs(HEARTBEAT_SECONDS)
-                .setLeaderHeartbeatTimeoutSecs(LEADER_LOST_SECONDS)
-                .setLeaderElectionTimeoutMillis(ELECTION_MILLIS)
+                .setLeaderHeartbeatTimeoutSecs(TimeUnit.MILLISECONDS.toSeconds(lostMillis()))
+                .setLeaderElectionTimeoutMillis(lostMillis() / ELECTIONS_PER_TIMEOUT)
                 .setCommitCountToTakeSnapshot(interval)
                 .setMaxPendingLogEntryCount(Math.max(interval, restoredEntries) + PENDING_ENTRIES)
                 .build();

@@ -79,7 +79,7 @@ final class RaftMember {
         this.confirmations =
                 new Confirmations(store.saved().member(), library.link(), library.tasks(), leadership, notices);
         this.departure = new Departure(library, store::saved, tail, onError);
-        this.laggards = new Laggards(library.world().clock());
+        this.laggards = new Laggards(library.world().clock(), library.lostMillis());
         this.membership = new Membership(
                 store.saved().member(),
                 library,
@@ -90,7 +90,7 @@ final class RaftMember {
                 () -> handOver(Optional.empty()));
         this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
         this.proposer = new Proposer(() -> node, leadership, library.tasks(), onError);
-        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, proposer::resume);
+        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::isLost, proposer::resume);
         this.digests = library.digests(store.saved().member());
 
         this.emptyAppends = new EmptyAppends(library.tasks());

@@ -28,6 +28,7 @@ final class GroupRun {
     private final Set<String> cut = new HashSet<>();
     private long latencyNanos = 100_000;
     private double jitter;
+    private int timeoutMillis = ReplicaLink.TIMEOUT_MILLIS;
     private Optional<ReplicaPlacement.Wanted> wanted = Optional.empty();
 
     GroupRun(int snapshotInterval, String... names) {
@@ -116,6 +117,11 @@ final class GroupRun {
         cut.add(name);
     }
 
+    /** Sets the leader timeout of members that start later. */
+    void setTimeout(int millis) {
+        timeoutMillis = millis;
+    }
+
     void heal() {
         cut.clear();
     }
@@ -185,6 +191,11 @@ final class GroupRun {
 
         Wire(String from) {
             this.from = from;
+        }
+
+        @Override
+        public int timeoutMillis() {
+            return timeoutMillis;
         }
 
         @Override

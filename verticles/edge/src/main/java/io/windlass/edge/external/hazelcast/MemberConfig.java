@@ -22,6 +22,7 @@ final class MemberConfig {
             Map.entry("hazelcast.health.monitoring.level", "OFF"),
             // Bind only to the configured address, IPv4 or IPv6.
             Map.entry("hazelcast.socket.bind.any", "false"),
+            Map.entry("hazelcast.socket.client.bind", "false"),
             Map.entry("hazelcast.prefer.ipv4.stack", "false"),
             // A small, rarely changing map needs few threads and partitions.
             Map.entry("hazelcast.partition.count", "13"),
@@ -49,7 +50,7 @@ final class MemberConfig {
     static Config of(DirectorySettings settings) {
         Config config = new Config();
         PROPERTIES.forEach(config::setProperty);
-        config.setProperty("hazelcast.local.localAddress", settings.own().host());
+        config.setProperty("hazelcast.local.localAddress", settings.listen());
         config.setClusterName(settings.cluster());
         config.getMetricsConfig().setEnabled(false);
         // Restrict Java deserialization to a few safe classes.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +99,16 @@ class HazelcastDirectoryIT {
 
         nodes.forEach(node -> node.awaitLeader(1, seeking));
         nodes.forEach(node -> node.awaitLeader(2, alone));
+    }
+
+    @Test
+    void aMemberListensOnAnotherHostThanItsName() throws IOException {
+        List<Integer> ports = TestNode.freePorts(2);
+        nodes.add(TestNode.start(ports.get(0), ports, "0.0.0.0"));
+        nodes.get(0).awaitMembers(1);
+
+        new Socket("127.0.0.2", ports.get(0)).close();
+        start(ports.get(1), ports).awaitMembers(2);
     }
 
     /** One after the other: those that begin at once may form clusters apart, which merge later. */

@@ -32,10 +32,14 @@ final class TestNode implements AutoCloseable {
 
     /** Starts a node, named by its port, that looks for members at some ports and its own. */
     static TestNode start(int port, List<Integer> ports) {
+        return start(port, ports, "127.0.0.1");
+    }
+
+    static TestNode start(int port, List<Integer> ports, String listen) {
         Map<String, Address> members = Stream.concat(Stream.of(port), ports.stream())
                 .distinct()
                 .collect(toMap(TestNode::name, at -> new Address("127.0.0.1", at)));
-        return new TestNode(new DirectorySettings("test", name(port), members));
+        return new TestNode(new DirectorySettings("test", name(port), members, listen));
     }
 
     static String name(int port) {
