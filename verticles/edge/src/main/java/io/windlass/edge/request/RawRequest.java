@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Published;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,11 @@ import java.util.Optional;
  * @param raws the values in the order of the names, with null for absent ones
  */
 record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, List<Object> raws) implements Origin {
+    /** Copies the values, which the reader converts in place. */
+    static Origin of(Endpoint<?> endpoint, Principal caller, List<String> names, Object[] raws) {
+        return new RawRequest(endpoint, caller, names, Arrays.asList(raws.clone()));
+    }
+
     @Override
     public Read<Call> read(Published published) {
         RequestReader reader = new RequestReader(endpoint, published);

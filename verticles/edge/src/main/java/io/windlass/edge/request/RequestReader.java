@@ -17,7 +17,6 @@ import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Published;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -263,7 +262,7 @@ public final class RequestReader {
                 key,
                 endpoint.verb() instanceof Verb.Submit<?>
                         ? Optional.empty()
-                        : Optional.of(new RawRequest(endpoint, caller, names, Arrays.asList(raws.clone()))));
+                        : Optional.of(RawRequest.of(endpoint, caller, names, raws)));
     }
 
     /** Converts the raw values that another node has received. */
