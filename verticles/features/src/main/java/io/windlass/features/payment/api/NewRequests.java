@@ -5,6 +5,7 @@ import io.windlass.features.payment.modes.ModeCommand;
 import io.windlass.features.payment.payouts.PayoutCommand;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.StripeAccount;
+import io.windlass.features.payment.queries.Home;
 import io.windlass.features.payment.queries.ProviderView;
 import io.windlass.features.payment.risk.RiskCommand;
 import io.windlass.features.payment.sellers.SellerCommand;
@@ -22,6 +23,7 @@ import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -184,7 +186,7 @@ final class NewRequests {
     static Endpoint<Payments> putStripeAccount(String path) {
         return submits(
                 RecordEndpoint.put(729, path, Endpoint.Scope.OPERATE, "Sets the tenant's own account at Stripe"),
-                NewAccount.class,
+                ACCOUNT,
                 ProviderView.class,
                 (made, request) -> Read.good(new ModeCommand.PutStripeAccount(
                         new StripeAccount(made.tenant, made.secretKey, made.webhookSecret.orElse("")),
@@ -194,7 +196,7 @@ final class NewRequests {
     static Endpoint<Payments> putSeller(String path) {
         return submits(
                 RecordEndpoint.put(701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
-                NewSeller.class,
+                SELLER,
                 Seller.Shown.class,
                 NewSeller::command);
     }
@@ -229,11 +231,24 @@ final class NewRequests {
             Class<F> fields,
             Class<? extends Record> answer,
             BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
-        return head.submits(
-                fields,
-                answer,
-                (made, request) -> command.apply(made, request).then(Read::good),
-                Success.DONE,
-                Success.CREATED);
+        return submits(head, RecordRequest.of(fields, head.method(), head.path()), answer, command);
+    }
+
+    private static <F extends Record> Endpoint<Payments> submits(
+            RecordEndpoint head,
+            RecordRequest<F> form,
+            Class<? extends Record> answer,
+            BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
+        Verb.Reader<Verb.Intent<Payments>> reader =
+                request -> command.apply(form.read(request), request).then(made -> Home.submit(request.tenant(), made));
+        return new Endpoint<>(
+                head.number(),
+                head.method(),
+                head.path(),
+                head.access(),
+                head.summary(),
+                form.fields(),
+                Optional.empty(),
+                new Verb.Submit<>(RecordEndpoint.result(answer), List.of(Success.DONE, Success.CREATED), reader));
     }
 }

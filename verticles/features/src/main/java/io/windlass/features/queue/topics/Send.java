@@ -127,13 +127,15 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         return Answer.rejected(QueueRejection.PARTITION_NOT_FOUND, out -> out.number("partitions", partitions));
     }
 
-    /** Begins a generation of ids first, if need be. */
+    /** Begins a generation of ids first, if need be. A log of format 2 has none. */
     private Outcome<Topics> logged(Sent sent, Topics state, Topic found, Moment moment) {
         if (parts.stream().allMatch(part -> part.id.isEmpty())
                 || !state.messageIds.needsTurn(found, moment.timeNanos())) {
             return Outcome.logged(sent);
         }
-        return new Outcome.Logged<>(List.of(new IdsTurned(new TurnIds(topic)), sent));
+        boolean hasWindow = state.messageIds.window(found).isPresent();
+        return new Outcome.Logged<>(
+                List.of(new IdsTurned(new TurnIds(topic)), sent), hasWindow ? List.of() : List.of(sent));
     }
 
     /** Checks only the first part, since an idempotent producer sends one batch per command. */
