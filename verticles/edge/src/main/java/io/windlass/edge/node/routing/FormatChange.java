@@ -25,6 +25,10 @@ final class FormatChange {
      * @param onDone receives whether all partitions now use at least {@code format}
      */
     static void start(int format, List<PartitionVerticle> partitions, Forwarding forwarding, Consumer<Boolean> onDone) {
+        if (partitions.isEmpty()) {
+            onDone.accept(false);
+            return;
+        }
         RaiseFormat command = new RaiseFormat(format);
         FormatChange change = new FormatChange(partitions.size(), onDone);
         for (PartitionVerticle partition : partitions) {

@@ -154,7 +154,7 @@ public final class NodeService implements Service, RunService {
      * @param done called on the caller's loop, with false if a partition could not be changed now
      */
     public void raise(int format, Consumer<Boolean> done) {
-        FormatChange.start(format, groups.all(), forwarding, done);
+        relays.whenAnyHosted(() -> FormatChange.start(format, groups.all(), forwarding, done));
     }
 
     @Override

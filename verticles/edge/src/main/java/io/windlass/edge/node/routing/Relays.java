@@ -61,6 +61,11 @@ public final class Relays implements Uploads {
         hosting.getOrDefault(group, Future.succeededFuture()).onComplete(hosted -> task.run());
     }
 
+    /** Runs {@code task} once the first group is hosted; at once if none waits for its tables. */
+    void whenAnyHosted(Runnable task) {
+        Future.any(List.copyOf(hosting.values())).onComplete(hosted -> task.run());
+    }
+
     @Override
     public Optional<Page.Relayed> relay(Feature<?> feature, Route route, PageRequest request) {
 
