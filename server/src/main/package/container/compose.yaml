@@ -28,6 +28,9 @@ x-settings: &settings
   WINDLASS_PEERS_TLS_AUTHORITY: /tls/authority.crt
   WINDLASS_PEERS_TLS_NAMES: all
   WINDLASS_QUEUE_PORT: "9092"
+  # The payment sandbox calls its own node.
+  WINDLASS_SANDBOX_WEBHOOKS: https://localhost:8080/v1/psp/sandbox/webhooks
+  WINDLASS_OUTBOUND_AUTHORITY: /tls/authority.crt
 
 services:
   certify:

@@ -132,6 +132,8 @@ spec:
             - {name: WINDLASS_HTTP_TLS_CERTIFICATE, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).crt"}
             - {name: WINDLASS_HTTP_TLS_KEY, value: "/etc/windlass/tls/$(WINDLASS_NODE_ID).key"}
             - {name: WINDLASS_HTTP_URL, value: "https://windlass.example.com"}
+            - {name: WINDLASS_SANDBOX_WEBHOOKS, value: "https://windlass:8080/v1/psp/sandbox/webhooks"}
+            - {name: WINDLASS_OUTBOUND_AUTHORITY, value: "/etc/windlass/tls/authority.crt"}
             - {name: WINDLASS_QUEUE_PORT, value: "9092"}
             - {name: WINDLASS_QUEUE_ADVERTISED, value: "$(WINDLASS_NODE_ID).example.com:9092"}
             - {name: WINDLASS_HTTP_KEYS_FILE, value: /etc/windlass/secrets/http-keys}
