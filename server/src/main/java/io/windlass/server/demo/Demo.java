@@ -6,18 +6,22 @@ import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.cli.TextTable;
 import io.windlass.server.demo.sample.LivingSample;
-import io.windlass.server.imports.payments.Hints;
-import io.windlass.server.imports.payments.PaymentFormat;
-import io.windlass.server.imports.rows.UnclearFileException;
+import io.windlass.server.imports.BankOptions;
+import io.windlass.server.imports.Book;
+import io.windlass.server.imports.BookFile;
+import io.windlass.server.imports.BookImport;
+import io.windlass.server.imports.ImportedTransfer;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** {@code windlass demo}. */
 @Command(
@@ -34,14 +38,18 @@ public final class Demo extends Subcommand {
     @Mixin
     private TargetOptions target;
 
+    @Mixin
+    private BankOptions bank;
+
+    @Spec
+    private CommandSpec spec;
+
     @Override
     protected void run() throws IOException, InterruptedException {
-        options.check();
+        options.check(spec.commandLine().getParseResult().matchedOptions().stream()
+                .anyMatch(given -> spec.mixins().get("bank").findOption(given.longestName()) != null));
         if (options.file.isPresent()) {
-            if (!Files.isReadable(options.file.get())) {
-                throw new IOException("cannot read " + options.file.get());
-            }
-            post(options.file.get(), target.connect(terminal()));
+            postFile(options.file.get());
         } else if (!options.sample) {
             runSample();
         } else if (options.out.isPresent()) {
@@ -75,37 +83,45 @@ public final class Demo extends Subcommand {
         sample.live(options.liveSeconds);
     }
 
-    private void postGenerated() throws IOException, InterruptedException {
-        Path file = Files.createTempFile("windlass-demo", ".csv");
-        try {
-            Sample.write(file, options.seed, options.lines);
-            if (target.isGiven()) {
-                post(file, target.connect(terminal()));
-                return;
-            }
-            try (OwnNode node = OwnNode.start()) {
-                String started = "started a node of its own at " + node.address();
-                terminal().err().println(started + ", for this run only");
-                post(file, TargetOptions.connectOpen(terminal(), node.address()));
-            }
-        } finally {
-            Files.delete(file);
+    private void postFile(Path file) throws IOException, InterruptedException {
+        Book book = BookFile.read(file, bank, true)
+                .orElseThrow(() -> new IOException("the file has businesses; use windlass import"));
+        NodeApi node = target.connect(terminal());
+        if (book.kind() == Book.Kind.PAYMENTS) {
+            book.skipped().forEach(terminal().err()::println);
+            post(book.transfers(), node);
+        } else if (!options.externals.isEmpty()) {
+            throw usage("--external needs the columns from,to,amount,currency,id");
+        } else if (!new BookImport(node, bar())
+                .run(book, bank, this::print, terminal().err())) {
+            throw new IOException("the node refused a part of " + file + ", see above");
         }
     }
 
-    private void post(Path file, NodeApi node) throws IOException, InterruptedException {
-        PaymentFormat format = format(file, options.hints());
+    private void postGenerated() throws IOException, InterruptedException {
+        Iterable<ImportedTransfer> transfers = () -> Stream.generate(new Sample(options.seed, options.lines)::next)
+                .limit(options.lines)
+                .iterator();
+        if (target.isGiven()) {
+            post(transfers, target.connect(terminal()));
+            return;
+        }
+        try (OwnNode node = OwnNode.start()) {
+            terminal().err().println("started a node of its own at " + node.address() + ", for this run only");
+            post(transfers, TargetOptions.connectOpen(terminal(), node.address()));
+        }
+    }
+
+    private void post(Iterable<ImportedTransfer> transfers, NodeApi node) throws IOException, InterruptedException {
         get(node, "/health/ready");
         PrintStream err = terminal().err();
         DemoRun run = new DemoRun(node.vertx(), node, err, ProgressBar.hasTerminal());
-        DemoRun.Result result = run.run(file, format, options.externals);
+        DemoRun.Result result = run.run(transfers, options.externals);
         DemoSummary report = new DemoSummary(terminal().out());
         if (!isJson()) {
             report.print(result);
         }
-        if (format.hasTimes()) {
-            err.println("the times in the file are not kept: payments have that of the ledger");
-        }
+
         JsonObject json = DemoSummary.json(result);
         if (result.isDelivered()) {
             JsonObject books = get(node, "/v1/audit/trial-balance");
@@ -120,15 +136,6 @@ public final class Demo extends Subcommand {
         if (!result.isDelivered()) {
             throw new IOException(
                     "not every line got an answer; run it again, what was posted is not" + " posted twice");
-        }
-    }
-
-    /** Detects the format, so that any ambiguity is reported before the first payment is posted. */
-    private static PaymentFormat format(Path file, Hints hints) throws IOException {
-        try {
-            return PaymentFormat.of(file, hints);
-        } catch (UnclearFileException e) {
-            throw new IOException(e.getMessage() + ". Nothing was posted.", e);
         }
     }
 

@@ -2,8 +2,6 @@ package io.windlass.server.demo;
 
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
-import io.windlass.server.imports.payments.Hints;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -19,7 +17,7 @@ final class DemoOptions {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE.csv",
-            description = "the columns from,to,amount,currency,id[,time], in any order below a heading")
+            description = "the columns from,to,amount,currency,id[,time], or any file of money that import reads")
     Optional<Path> file = Optional.empty();
 
     @Option(names = "--live", paramLabel = "SECONDS", description = "keeps the sample moving for this long")
@@ -27,12 +25,6 @@ final class DemoOptions {
 
     @Option(names = "--remove", description = "removes the sample, and lists what has to stay")
     boolean remove;
-
-    @Option(names = "--encoding", description = "of the file, if it is neither UTF-8 nor UTF-16")
-    private Optional<Charset> encoding = Optional.empty();
-
-    @Option(names = "--decimal", description = ". or , if the amounts do not tell what 1.250 means")
-    private Optional<Character> decimal = Optional.empty();
 
     @Option(
             names = "--external",
@@ -53,7 +45,7 @@ final class DemoOptions {
     @Option(names = "--out", description = "writes the generated transfers to a file and posts nothing")
     Optional<Path> out = Optional.empty();
 
-    void check() throws VerbFailure {
+    void check(boolean describesFile) throws VerbFailure {
         if (Stream.of(sample, file.isPresent(), remove, liveSeconds != 0)
                         .filter(is -> is)
                         .count()
@@ -62,12 +54,7 @@ final class DemoOptions {
         }
         if (!sample
                 && file.isEmpty()
-                && (out.isPresent()
-                        || encoding.isPresent()
-                        || decimal.isPresent()
-                        || !externals.isEmpty()
-                        || lines != LINES
-                        || seed != 1)) {
+                && (out.isPresent() || describesFile || !externals.isEmpty() || lines != LINES || seed != 1)) {
             throw new VerbFailure(ExitCode.USAGE, "name a FILE.csv, or use --sample");
         }
         if (liveSeconds < 0) {
@@ -76,12 +63,5 @@ final class DemoOptions {
         if (lines < 1) {
             throw new VerbFailure(ExitCode.USAGE, "--lines is at least 1");
         }
-        if (decimal.filter(mark -> mark != '.' && mark != ',').isPresent()) {
-            throw new VerbFailure(ExitCode.USAGE, "--decimal is . or ,");
-        }
-    }
-
-    Hints hints() {
-        return new Hints(encoding, decimal);
     }
 }

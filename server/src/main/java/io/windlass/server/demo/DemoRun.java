@@ -4,16 +4,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.windlass.server.imports.payments.PaymentFile;
-import io.windlass.server.imports.payments.PaymentFormat;
-import io.windlass.server.imports.payments.PaymentLine;
+import io.windlass.server.imports.ImportedTransfer;
 import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.progress.FirstLines;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -64,8 +59,8 @@ final class DemoRun {
     }
 
     /** Opens and posts everything; waits for the end. */
-    Result run(Path file, PaymentFormat format, Set<String> externals) throws IOException, InterruptedException {
-        FileAccounts accounts = FileAccounts.of(file, format, externals);
+    Result run(Iterable<ImportedTransfer> transfers, Set<String> externals) throws InterruptedException {
+        FileAccounts accounts = FileAccounts.of(transfers, externals);
         VerdictCounts opened = new VerdictCounts();
         int count = accounts.currencies().size();
         DemoProgress opening = new DemoProgress(vertx, "accounts", count, opened, err, terminal);
@@ -77,13 +72,13 @@ final class DemoRun {
         }
         VerdictCounts posted = new VerdictCounts();
         DemoProgress posting = new DemoProgress(vertx, "lines", accounts.lines(), posted, err, terminal);
-        try (posting;
-                PaymentFile payments = new PaymentFile(file, format)) {
+        try (posting) {
             Poster poster = new Poster(accounts, posted);
-            Optional<PaymentLine> line = payments.next();
-            while (line.isPresent() && !stopped) {
-                poster.take(line.get());
-                line = payments.next();
+            for (ImportedTransfer transfer : transfers) {
+                if (stopped) {
+                    break;
+                }
+                poster.take(transfer);
             }
             drain();
         }
@@ -134,16 +129,9 @@ final class DemoRun {
             this.ordering = new TransferOrdering(accounts, this::send);
         }
 
-        void take(PaymentLine line) throws InterruptedException {
+        void take(ImportedTransfer transfer) throws InterruptedException {
             window.acquire();
-            if (line instanceof PaymentLine.Transfer transfer) {
-                loop.runOnContext(now -> ordering.add(transfer));
-            } else {
-                String reason = ((PaymentLine.Unreadable) line).reason();
-                tally.add(new Verdict(Verdict.Kind.MALFORMED, "unreadable-line"));
-                name("line " + line.number() + ": " + reason);
-                window.release();
-            }
+            loop.runOnContext(now -> ordering.add(transfer));
         }
 
         private void send(TransferOrdering.Ticket ticket) {
@@ -152,20 +140,25 @@ final class DemoRun {
                 loop.runOnContext(now -> finished(ticket, NOT_SENT));
                 return;
             }
-            PaymentLine.Transfer transfer = ticket.transfer();
+            ImportedTransfer transfer = ticket.transfer();
             JsonObject body = new JsonObject()
                     .put("from_account", transfer.from())
                     .put("to_account", transfer.to())
-                    .put("amount", transfer.amount())
+                    .put("amount", transfer.amount().toPlainString())
                     .put("currency", transfer.currency())
-                    .put("transaction_id", transfer.id());
+                    .put("transaction_id", transfer.reference());
             delivery.send(new RequestSender.Parcel(
                     HttpMethod.POST, "/v1/transfers", body, verdict -> finished(ticket, verdict)));
         }
 
         private void finished(TransferOrdering.Ticket ticket, Verdict verdict) {
-            PaymentLine.Transfer payment = ticket.transfer();
-            ended("line " + payment.number(), payment::words, verdict, tally);
+            ImportedTransfer payment = ticket.transfer();
+            ended(
+                    "line " + payment.line(),
+                    () -> " (%s %s from %s to %s)"
+                            .formatted(payment.amount(), payment.currency(), payment.from(), payment.to()),
+                    verdict,
+                    tally);
             ordering.finished(ticket);
         }
     }

@@ -1,14 +1,9 @@
 package io.windlass.server.demo;
 
 import io.vertx.core.json.JsonObject;
-import io.windlass.server.imports.payments.PaymentFile;
-import io.windlass.server.imports.payments.PaymentFormat;
-import io.windlass.server.imports.payments.PaymentLine;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.windlass.server.imports.ImportedTransfer;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,18 +15,13 @@ import java.util.Set;
  */
 record FileAccounts(Map<String, String> currencies, Set<String> externals, long lines) {
 
-    /** Reads a whole file. */
-    static FileAccounts of(Path file, PaymentFormat format, Set<String> externals) throws IOException {
+    static FileAccounts of(Iterable<ImportedTransfer> transfers, Set<String> externals) {
         Map<String, String> currencies = new LinkedHashMap<>();
         long lines = 0;
-        try (PaymentFile payments = new PaymentFile(file, format)) {
-            for (Optional<PaymentLine> line = payments.next(); line.isPresent(); line = payments.next()) {
-                lines++;
-                if (line.get() instanceof PaymentLine.Transfer transfer) {
-                    currencies.putIfAbsent(transfer.from(), transfer.currency());
-                    currencies.putIfAbsent(transfer.to(), transfer.currency());
-                }
-            }
+        for (ImportedTransfer transfer : transfers) {
+            lines++;
+            currencies.putIfAbsent(transfer.from(), transfer.currency());
+            currencies.putIfAbsent(transfer.to(), transfer.currency());
         }
         Set<String> outside = externals.isEmpty() && !currencies.isEmpty()
                 ? Set.of(currencies.keySet().iterator().next())

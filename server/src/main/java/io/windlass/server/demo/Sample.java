@@ -1,11 +1,13 @@
 package io.windlass.server.demo;
 
-import io.windlass.server.imports.payments.PaymentLine;
+import io.windlass.server.imports.ImportedTransfer;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +27,7 @@ final class Sample {
     private final int people;
     private final int shops;
     private final int families;
-    private final List<PaymentLine.Transfer> recent = new ArrayList<>();
+    private final List<ImportedTransfer> recent = new ArrayList<>();
     private Instant time = BEGIN;
     private long number;
 
@@ -49,10 +51,10 @@ final class Sample {
     }
 
     /** The next line. */
-    PaymentLine.Transfer next() {
+    ImportedTransfer next() {
         number++;
         time = time.plusSeconds(1 + random.nextInt(60));
-        PaymentLine.Transfer line = isPayday() ? salary() : everyday();
+        ImportedTransfer line = isPayday() ? salary() : everyday();
         if (recent.size() < RECENT) {
             recent.add(line);
         } else {
@@ -66,11 +68,11 @@ final class Sample {
         return (number - 1) % ((long) people * LINES_PER_SALARY) < people;
     }
 
-    private PaymentLine.Transfer salary() {
+    private ImportedTransfer salary() {
         return fresh(BANK, person((int) ((number - 1) % people)), 150_000 + random.nextInt(250_000));
     }
 
-    private PaymentLine.Transfer everyday() {
+    private ImportedTransfer everyday() {
         int dice = random.nextInt(100);
         if (dice < 70) {
             return fresh(anyone(), shop(), 100 + random.nextInt(15_000));
@@ -91,21 +93,18 @@ final class Sample {
         if (dice < 95) {
             return fresh(anyone(), shop(), 100_000_000 + random.nextInt(1_000_000));
         }
-        PaymentLine.Transfer earlier = recent.get(random.nextInt(recent.size()));
+        ImportedTransfer earlier = recent.get(random.nextInt(recent.size()));
         return dice < 98 ? earlier : changed(earlier);
     }
 
-    private PaymentLine.Transfer fresh(String from, String to, int cents) {
+    private ImportedTransfer fresh(String from, String to, int cents) {
         String id = "demo-" + number;
-        return from.equals(to)
-                ? fresh(BANK, to, cents)
-                : new PaymentLine.Transfer(number, from, to, amount(cents), "USD", id);
+        return from.equals(to) ? fresh(BANK, to, cents) : payment(from, to, cents, id);
     }
 
     /** Reuses the id of {@code line} with another amount, which the node refuses. */
-    private PaymentLine.Transfer changed(PaymentLine.Transfer line) {
-        return new PaymentLine.Transfer(
-                number, line.from(), line.to(), amount(1 + random.nextInt(99)), line.currency(), line.id());
+    private ImportedTransfer changed(ImportedTransfer line) {
+        return payment(line.from(), line.to(), 1 + random.nextInt(99), line.reference());
     }
 
     private String anyone() {
@@ -124,12 +123,12 @@ final class Sample {
         return "person" + index;
     }
 
-    private static String amount(int cents) {
-        String digits = Integer.toString(100 + cents % 100).substring(1);
-        return cents / 100 + "." + digits;
+    private ImportedTransfer payment(String from, String to, int cents, String id) {
+        return new ImportedTransfer(number, LocalDate.EPOCH, id, "", from, to, BigDecimal.valueOf(cents, 2), "USD", "");
     }
 
-    private static String text(PaymentLine.Transfer line) {
-        return String.join(",", line.from(), line.to(), line.amount(), line.currency(), line.id());
+    private static String text(ImportedTransfer line) {
+        return String.join(
+                ",", line.from(), line.to(), line.amount().toPlainString(), line.currency(), line.reference());
     }
 }

@@ -1,6 +1,6 @@
 package io.windlass.server.demo;
 
-import io.windlass.server.imports.payments.PaymentLine;
+import io.windlass.server.imports.ImportedTransfer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,16 +19,16 @@ final class TransferOrdering {
 
     /** A transfer that is waiting or in flight. */
     static final class Ticket {
-        private final PaymentLine.Transfer transfer;
+        private final ImportedTransfer transfer;
         private final Set<String> keys;
         private int waitsFor;
 
-        private Ticket(PaymentLine.Transfer transfer, Set<String> keys) {
+        private Ticket(ImportedTransfer transfer, Set<String> keys) {
             this.transfer = transfer;
             this.keys = keys;
         }
 
-        PaymentLine.Transfer transfer() {
+        ImportedTransfer transfer() {
             return transfer;
         }
     }
@@ -40,7 +40,7 @@ final class TransferOrdering {
     }
 
     /** Takes the next transfer of the file. */
-    void add(PaymentLine.Transfer transfer) {
+    void add(ImportedTransfer transfer) {
         Ticket ticket = new Ticket(transfer, keys(transfer));
         for (String key : ticket.keys) {
             ArrayDeque<Ticket> lane = lanes.computeIfAbsent(key, name -> new ArrayDeque<>());
@@ -69,9 +69,9 @@ final class TransferOrdering {
         }
     }
 
-    private Set<String> keys(PaymentLine.Transfer transfer) {
+    private Set<String> keys(ImportedTransfer transfer) {
         String payer = transfer.from();
-        String source = accounts.isExternal(payer) ? payer + "\n" + transfer.id() : payer;
+        String source = accounts.isExternal(payer) ? payer + "\n" + transfer.reference() : payer;
         String receiver = transfer.to();
         return accounts.isExternal(receiver) || receiver.equals(payer) ? Set.of(source) : Set.of(source, receiver);
     }

@@ -18,12 +18,15 @@ record BankEntry(
         long line,
         LocalDate date,
         String reference,
+        String bankId,
         String description,
         String party,
         BigDecimal amount,
         BigDecimal fee,
         String currency,
         Optional<BigDecimal> balance) {
+    static final String FEES = "expenses:fees";
+
     private static final int PARTY_CHARS_MAX = 60;
 
     /** An entry without a fee and a balance. */
@@ -31,11 +34,12 @@ record BankEntry(
             long line,
             LocalDate date,
             String reference,
+            String bankId,
             String description,
             String party,
             BigDecimal amount,
             String currency) {
-        this(line, date, reference, description, party, amount, BigDecimal.ZERO, currency, Optional.empty());
+        this(line, date, reference, bankId, description, party, amount, BigDecimal.ZERO, currency, Optional.empty());
     }
 
     /** The change of the balance. */
@@ -55,7 +59,7 @@ record BankEntry(
 
     /** The amount goes from {@code other} to {@code own}, and {@code charged} pays the fee. */
     List<ImportedTransfer> transfers(String own, String other, String charged) {
-        return Stream.of(transfer(other, own, amount), transfer(charged, "expenses:fees", fee))
+        return Stream.of(transfer(other, own, amount), transfer(charged, FEES, fee))
                 .filter(one -> one.amount().signum() != 0)
                 .toList();
     }
@@ -63,6 +67,14 @@ record BankEntry(
     private ImportedTransfer transfer(String from, String to, BigDecimal value) {
         boolean isBack = value.signum() < 0;
         return new ImportedTransfer(
-                line, date, reference, description, isBack ? to : from, isBack ? from : to, value.abs(), currency);
+                line,
+                date,
+                reference,
+                description,
+                isBack ? to : from,
+                isBack ? from : to,
+                value.abs(),
+                currency,
+                bankId);
     }
 }

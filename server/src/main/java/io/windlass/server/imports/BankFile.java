@@ -4,10 +4,11 @@ import io.windlass.base.csv.CsvFile;
 import io.windlass.base.csv.CsvReader;
 import io.windlass.base.csv.Row;
 import io.windlass.server.imports.BankHeading.Column;
-import io.windlass.server.imports.payments.DecimalMark;
+import io.windlass.server.imports.rows.DecimalMark;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +34,7 @@ final class BankFile {
     private final List<String> notes = new ArrayList<>();
     private final char decimal;
     private final DateOrder order;
+    private final StatedBalances stated;
 
     private BankFile(BankHeading found, BankRows rows, BankOptions options) throws UnclearFileException {
         this.options = options;
@@ -55,12 +56,20 @@ final class BankFile {
         this.decimal = mark.found(options.decimal);
         boolean isWise = BankHeading.letters(heading.row().cell(0)).equals("transferwiseid");
         this.order = options.dates.isPresent() ? options.dates.get() : isWise ? DateOrder.DMY : DateOrder.of(dates);
+        this.stated = new StatedBalances(rows, heading, options, decimal, order);
     }
 
     /** Reads all bookings; empty if no heading names a date and amounts. */
     static Optional<Book> read(CsvFile csv, BankOptions options) throws IOException {
-        var header = csv.header(
+        return read(
+                csv,
+                options,
                 row -> Optional.of(BankHeading.of(row, options.columns)).filter(BankFile::isHeading));
+    }
+
+    private static Optional<Book> read(CsvFile csv, BankOptions options, CsvFile.Columns<BankHeading> columns)
+            throws IOException {
+        var header = csv.header(columns);
         if (header.isEmpty()) {
             return Optional.empty();
         }
@@ -72,7 +81,9 @@ final class BankFile {
             }
         }
         // With columns named by number, the row that was found may be the first booking.
-        boolean isBooking = DateOrder.isDate(heading.cell(heading.row(), Column.DATE));
+        boolean isBooking = heading.isOfPayments()
+                ? WrittenAmount.isFilled(heading.cell(heading.row(), Column.AMOUNT))
+                : DateOrder.isDate(heading.cell(heading.row(), Column.DATE));
         if (isBooking) {
             heading = new BankHeading(
                     new Row(0, Collections.nCopies(heading.row().cells().size() + 8, ""), true), heading.places());
@@ -87,6 +98,14 @@ final class BankFile {
             }
         }
         return Optional.of(new BankFile(heading, rows, options).book());
+    }
+
+    /** Reads a payment file; empty for any other table. */
+    static Optional<Book> readPayments(CsvFile csv, BankOptions options) throws IOException {
+        long first = csv.header(row -> Optional.of(row.number()))
+                .map(CsvFile.Header::columns)
+                .orElse(0L);
+        return read(csv, options, row -> BankHeading.ofPayments(row, row.number() == first, options.columns));
     }
 
     private static boolean isHeading(BankHeading one) {
@@ -105,24 +124,34 @@ final class BankFile {
                 + ", "
                 + (signs.namesSides() ? "debits" : "negative amounts")
                 + (options.flips() ? " come in" : " go out"));
-        notes.addAll(rows.notes());
         List<BankEntry> entries = choose();
+        boolean isChecked = stated.encloseEntries()
+                || entries.stream().filter(entry -> entry.balance().isPresent()).count() > 1;
+        signs.refuseUnproven(amounts, isChecked);
+        List<String> skipped = new ArrayList<>(rows.skipped());
         List<ImportedTransfer> transfers = new ArrayList<>();
         Map<Long, Row> byLine = rows.bookings().stream().collect(Collectors.toMap(Row::number, row -> row));
         for (BankEntry entry : entries) {
-            transfers.addAll(transfers(entry, byLine.get(entry.line())));
+            if (!transfers.addAll(transfers(entry, byLine.get(entry.line())))) {
+                skipped.add(Book.skip(entry.line(), "it moves nothing"));
+            }
         }
-        return new Book(transfers, notes);
+        Book.Kind kind = isChecked ? Book.Kind.CHECKED : Book.Kind.UNCHECKED;
+        return new Book(heading.isOfPayments() ? Book.Kind.PAYMENTS : kind, transfers, notes, skipped);
     }
 
     private List<ImportedTransfer> transfers(BankEntry entry, Row row) throws UnclearFileException {
-        if (!heading.has(Column.FROM) || !heading.has(Column.TO)) {
+        if (!heading.namesAccounts()) {
             return entry.transfers(options.account);
         }
         String from = heading.cell(row, Column.FROM);
         String to = heading.cell(row, Column.TO);
         if (from.isEmpty() || to.isEmpty()) {
             throw new UnclearFileException(row.number(), "an account is missing");
+        }
+        if (heading.isOfPayments()
+                && (entry.reference().isEmpty() || entry.amount().signum() < 0)) {
+            throw new UnclearFileException(row.number(), "a payment needs an id and a positive amount");
         }
         return entry.transfers(to, from, entry.amount().signum() < 0 ? to : from);
     }
@@ -190,8 +219,9 @@ final class BankFile {
             BigDecimal amount = signs.value(amounts.get(i), minus, decimal);
             entries.add(new BankEntry(
                     row.number(),
-                    order.read(row.number(), heading.cell(row, Column.DATE)),
+                    heading.isOfPayments() ? LocalDate.EPOCH : order.read(row.number(), heading.cell(row, Column.DATE)),
                     heading.cell(row, Column.REFERENCE),
+                    heading.namesAccounts() ? "" : heading.cell(row, Column.ID),
                     heading.cell(row, Column.DESCRIPTION),
                     heading.cell(row, Column.PARTY),
                     amount,
@@ -226,13 +256,7 @@ final class BankFile {
 
     /** Checks the stated balances. A day's rows may be written newest first, or in no order. */
     private List<BankEntry> checked(List<BankEntry> entries) throws UnclearFileException {
-        Optional<BigDecimal> opening = stated(BankWords::isOpening);
-        Optional<BigDecimal> closing = stated(BankWords::isClosing);
-        if (opening.isPresent() && closing.isPresent()) {
-            RunningBalance.check(opening.get(), entries, closing.get());
-        } else if (opening.isPresent()) {
-            RunningBalance.refuseClosingRow(opening.get(), entries);
-        }
+        stated.check(entries);
         List<BankEntry> reversed = new ArrayList<>(entries);
         Collections.reverse(reversed);
         // The balance of a card may count the debt; that is safe only if the direction is known.
@@ -260,22 +284,6 @@ final class BankFile {
 
     private static boolean isOneDay(List<BankEntry> entries) {
         return entries.get(0).date().equals(entries.get(entries.size() - 1).date());
-    }
-
-    /** The balance in the only row of a kind; empty if there is none, or several. */
-    private Optional<BigDecimal> stated(Predicate<String> isKind) throws UnclearFileException {
-        List<Row> found = rows.balances().stream()
-                .filter(row -> rows.texts(row).anyMatch(isKind))
-                .toList();
-        if (found.size() != 1) {
-            return Optional.empty();
-        }
-        Row row = found.get(0);
-        Optional<BigDecimal> balance = value(row, Column.BALANCE);
-        if (balance.isEmpty() && !signs.namesSides()) {
-            balance = value(row, Column.AMOUNT);
-        }
-        return balance.map(one -> options.flips() ? one.negate() : one);
     }
 
     private Optional<WrittenAmount> written(Row row, Column column) throws UnclearFileException {

@@ -21,6 +21,17 @@ record BankHeading(Row row, Map<Column, Integer> places) {
     private static final Pattern UNIT =
             Pattern.compile("(?i)\\s*[(\\[]([A-Z]{3}|\\p{Sc})[)\\]]$| (?:in )?(EUR|USD|GBP|CHF)$");
 
+    /** The columns of a payment file, in their order without a heading. */
+    private static final List<Map.Entry<Column, String>> PAYMENTS = List.of(
+            Map.entry(Column.FROM, "from|fromaccount|payer|payername|sender|debtor|source|debitaccount"),
+            Map.entry(
+                    Column.TO,
+                    "to|toaccount|payee|payeename|receiver|recipient|beneficiary|creditor|destination"
+                            + "|creditaccount"),
+            Map.entry(Column.AMOUNT, "amount|value|sum|transactionamount|paymentamount"),
+            Map.entry(Column.CURRENCY, "currency|ccy|currencycode|transactioncurrency"),
+            Map.entry(Column.REFERENCE, "(transaction|payment)?(id|reference)|ref|endtoendid"));
+
     /**
      * The columns with the names that banks give them, the preferred name first.
      *
@@ -61,14 +72,15 @@ record BankHeading(Row row, Map<Column, Integer> places) {
                 + "concepto buchungstext | itemtitle subject beschreibung"
                 + " descrizione text"),
         REFERENCE("transactionid id reference ref endtoendid | balancetransactionid " + "transaktionscode"),
+        /** The bank's own id, unlike a reference that the payer chose. */
+        ID("transactionid transferwiseid balancetransactionid transaktionscode fitid id"),
         FROM("from fromaccount"),
         TO("to toaccount"),
         /** Stripe's list of payments has refunds without their dates. */
         REFUNDED("amountrefunded"),
         /** That list's fee is in this currency. */
         CONVERTED("convertedcurrency"),
-        /** Marks the statement of a card, on which charges are often positive. */
-        CARD("cardmember cardno cardnumber cardholder"),
+
         /** Marks a table of businesses. */
         LATITUDE("latitude lat");
 
@@ -111,6 +123,36 @@ record BankHeading(Row row, Map<Column, Integer> places) {
             }
         }
         return new BankHeading(row, places);
+    }
+
+    /** The columns of a payment file, if the row names each of them once, or is the file's first payment. */
+    static Optional<BankHeading> ofPayments(Row row, boolean isFirst, Map<Column, String> named) {
+        boolean isPayment = isFirst
+                && !row.cell(4).isEmpty()
+                && !DateOrder.isDate(row.cell(0))
+                && WrittenAmount.isFilled(row.cell(2))
+                && row.cell(3).matches("\\p{L}[\\p{L}0-9]{2,11}|\\p{Sc}");
+        Map<Column, Integer> places = new EnumMap<>(of(row, named).places);
+        places.keySet().retainAll(List.of(Column.STATUS));
+        for (Map.Entry<Column, String> column : PAYMENTS) {
+            int[] found = IntStream.range(0, row.cells().size())
+                    .filter(place -> letters(row.cell(place)).matches(column.getValue()))
+                    .toArray();
+            if (!isPayment && found.length != 1) {
+                return Optional.empty();
+            }
+            places.put(column.getKey(), isPayment ? PAYMENTS.indexOf(column) : found[0]);
+        }
+        return Optional.of(new BankHeading(row, places));
+    }
+
+    /** Whether this is a payment file, whose dates are not read. */
+    boolean isOfPayments() {
+        return !has(Column.DATE);
+    }
+
+    boolean namesAccounts() {
+        return has(Column.FROM) && has(Column.TO);
     }
 
     /** Returns a copy that reads the column at {@code place} as {@code column}. */

@@ -1,5 +1,6 @@
 package io.windlass.server.imports;
 
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Options that supply what a bank export or journal may leave unstated. */
-final class BankOptions {
+public final class BankOptions {
     @Option(
             names = "--account",
             paramLabel = "ID",
@@ -33,7 +34,7 @@ final class BankOptions {
             description = "the column for a role, by its name or number; ROLE= reads none."
                     + " Roles: date, amount, debit, credit, side, fee, net, balance,"
                     + " status,"
-                    + " currency, party, description, reference, from, to")
+                    + " currency, party, description, reference, id, from, to")
     Map<BankHeading.Column, String> columns = new EnumMap<>(BankHeading.Column.class);
 
     @Option(
@@ -54,11 +55,41 @@ final class BankOptions {
             description = "the sign of a fee that is charged, or that the amount includes it")
     Optional<ChargedFee> chargedFee = Optional.empty();
 
-    @Option(names = "--book", paramLabel = "STATUS", description = "book the rows with this status")
+    @Option(
+            names = "--book",
+            paramLabel = "TEXT",
+            description = "book the rows with this status, or this text of a balance")
     List<String> booked = new ArrayList<>();
 
-    @Option(names = "--skip", paramLabel = "STATUS", description = "skip the rows with this status")
+    @Option(
+            names = "--skip",
+            paramLabel = "TEXT",
+            description = "skip the rows with this status, or this text of a balance")
     List<String> skipped = new ArrayList<>();
+
+    @Option(
+            names = "--statement",
+            paramLabel = "NUMBER",
+            description = "the bank's account to read, if camt, MT940 or OFX has several")
+    Optional<String> statement = Optional.empty();
+
+    @Option(
+            names = "--same-id",
+            paramLabel = "KNOWN|NEW",
+            description = "whether a row with the bank's id of another one is the same payment")
+    Optional<SameId> sameId = Optional.empty();
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "of the file's text, if it is not UTF-8, UTF-16 or Windows-1252")
+    Optional<Charset> encoding = Optional.empty();
+
+    /** The meanings of a bank's id that comes again. */
+    enum SameId {
+        KNOWN,
+        NEW
+    }
 
     /** The meanings of a minus in an amount whose side is named. */
     enum Minus {
@@ -75,5 +106,13 @@ final class BankOptions {
 
     boolean flips() {
         return Boolean.TRUE.equals(flip);
+    }
+
+    boolean books(String text) {
+        return booked.stream().anyMatch(text::equalsIgnoreCase);
+    }
+
+    boolean skips(String text) {
+        return skipped.stream().anyMatch(text::equalsIgnoreCase);
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.server.imports.BankHeading.Column;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ final class BankRows {
     private final BankOptions options;
     private final List<Row> bookings = new ArrayList<>();
     private final List<Row> balances = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
 
     BankRows(BankHeading heading, BankOptions options) {
         this.heading = heading;
@@ -37,14 +38,14 @@ final class BankRows {
         return bookings;
     }
 
-    /** The rows that state an opening, closing or daily balance. */
+    /** The rows that seem to state an opening, closing or daily balance. */
     List<Row> balances() {
         return balances;
     }
 
-    /** One sentence for each row that has an amount and is not booked. */
-    List<String> notes() {
-        return notes;
+    /** One sentence for each row that is not booked. */
+    List<String> skipped() {
+        return skipped;
     }
 
     /** Leaves out notes, totals, a repeated heading, and payments that the bank has not booked. */
@@ -56,25 +57,53 @@ final class BankRows {
             throw new UnclearFileException(
                     row.number(), "more cells than the heading has; a cell with the separator needs quotes");
         }
-        String amounts =
-                heading.cell(row, Column.AMOUNT) + heading.cell(row, Column.DEBIT) + heading.cell(row, Column.CREDIT);
-        String date = heading.cell(row, Column.DATE);
-        boolean isTotal = mentionsTotal(String.join(" ", row.cells()));
-        boolean isNote = amounts.isEmpty()
-                ? isTotal || !DateOrder.isDate(date)
-                : isTotal && date.chars().noneMatch(Character::isDigit);
         if (row.cells().equals(heading.row().cells())) {
             return;
         }
-        if (texts(row).anyMatch(BankWords::isBalance)) {
+        boolean isTotal = mentionsTotal(String.join(" ", row.cells()));
+        if (seemsBalance(row)) {
             balances.add(row);
-            notes.add("line " + row.number() + " states a balance and is not booked");
-        } else if (!isNote && isBooked(row)) {
+            skipped.add(Book.skip(row.number(), "it states a balance"));
+        } else if (amounts(row).allMatch(String::isEmpty) && (isTotal || !isEntry(row))) {
+            skipped.add(Book.skip(row.number(), "it has no amount"));
+        } else if (isTotal && !isEntry(row) && !WrittenAmount.isFilled(heading.cell(row, Column.DATE))) {
+            skipped.add(Book.skip(row.number(), "a total"));
+        } else if (isBooked(row)) {
             refuseSummary(row);
             bookings.add(row);
-        } else if (!amounts.isEmpty()) {
-            notes.add("line " + row.number() + " is not booked: " + (isNote ? "a total" : status(row)));
+        } else {
+            skipped.add(Book.skip(row.number(), status(row)));
         }
+    }
+
+    /** Whether a row has a date, or in a payment file a receiver or an id. */
+    private boolean isEntry(Row row) {
+        return heading.isOfPayments()
+                ? !(heading.cell(row, Column.TO) + heading.cell(row, Column.REFERENCE)).isEmpty()
+                : DateOrder.isDate(heading.cell(row, Column.DATE));
+    }
+
+    private Stream<String> amounts(Row row) {
+        return Stream.of(Column.AMOUNT, Column.DEBIT, Column.CREDIT).map(column -> heading.cell(row, column));
+    }
+
+    /** The amount of a row that has the form of a payment. */
+    Optional<String> payment(Row row) {
+        boolean hasBothSides = amounts(row).skip(1).allMatch(WrittenAmount::isFilled);
+        return amounts(row).filter(WrittenAmount::isFilled).findFirst().filter(any -> isEntry(row) && !hasBothSides);
+    }
+
+    /** An amount between two accounts, or beside a different running balance, is a payment whatever its text. */
+    private boolean seemsBalance(Row row) {
+        if (texts(row).noneMatch(text -> BankWords.isBalance(text) && !options.books(text))) {
+            return false;
+        }
+        if (payment(row).isEmpty() || texts(row).anyMatch(options::skips)) {
+            return true;
+        }
+        String balance = heading.cell(row, Column.BALANCE).replaceAll("\\D", "");
+        return (!heading.namesAccounts() || heading.cell(row, Column.TO).isEmpty())
+                && (balance.isEmpty() || balance.equals(payment(row).get().replaceAll("\\D", "")));
     }
 
     /** The cells that may say what a row is. */

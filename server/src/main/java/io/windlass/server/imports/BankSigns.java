@@ -35,7 +35,10 @@ final class BankSigns {
                 && found.has(Column.CREDIT)
                 && !isSigned
                 && !options.columns.containsKey(Column.AMOUNT);
-        this.heading = hasTwoColumns || found.has(Column.SIDE) || options.columns.containsKey(Column.SIDE)
+        this.heading = hasTwoColumns
+                        || found.isOfPayments()
+                        || found.has(Column.SIDE)
+                        || options.columns.containsKey(Column.SIDE)
                 ? found
                 : withSide(found, isSigned);
     }
@@ -61,48 +64,48 @@ final class BankSigns {
                     found.row().number(),
                     "several columns name a side, and differ; choose one with --column side=NAME");
         }
-        if (!places.isEmpty()) {
-            return found.with(Column.SIDE, places.get(0));
-        }
-        refuseUnsigned(found, isSigned);
-        return found;
+        return places.isEmpty() ? found : found.with(Column.SIDE, places.get(0));
     }
 
     private List<Boolean> sides(int place) {
         return rows.stream().map(row -> BankWords.isOut(row.cell(place))).toList();
     }
 
-    /** Refuses positive amounts that something in the file calls spending. */
-    private void refuseUnsigned(BankHeading found, boolean isSigned) throws UnclearFileException {
-        if (options.flip != null || found.has(Column.NET) || (found.has(Column.FROM) && found.has(Column.TO))) {
+    /**
+     * Refuses amounts whose direction neither a side, a sign nor a balance shows, and signs that the rest of the
+     * table contradicts.
+     */
+    void refuseUnproven(List<Sided> amounts, boolean hasBalances) throws UnclearFileException {
+        if (options.flip != null
+                || namesSides()
+                || heading.namesAccounts()
+                || heading.has(Column.NET)
+                || heading.has(Column.REFUNDED)) {
             return;
         }
-        long positive = 0;
-        for (Row row : rows) {
-            if (WrittenAmount.of(row.number(), found.cell(row, Column.AMOUNT)).isNegative()) {
-                continue;
-            }
-            positive++;
-            String type = found.cell(row, Column.TYPE);
-            boolean isSpending = BankWords.isOut(type)
-                    || (!isSigned
-                            && !found.has(Column.BALANCE)
-                            && IntStream.range(0, row.cells().size())
-                                    .filter(place -> !found.places().containsValue(place)
-                                            || row.cell(place).equals(type))
-                                    .anyMatch(place -> BankWords.isSpending(row.cell(place))));
-            if (isSpending) {
+        List<Row> unsigned = IntStream.range(0, rows.size())
+                .filter(i -> !amounts.get(i).amount.isNegative())
+                .mapToObj(rows::get)
+                .toList();
+        boolean isBare = !hasBalances
+                && unsigned.size() == rows.size()
+                && rows.stream()
+                        .noneMatch(row -> heading.cell(row, Column.AMOUNT).matches("(?i).*(\\+.*|[0-9 ](CR|H))"));
+        int[] cards = IntStream.range(0, heading.row().cells().size())
+                .filter(place -> BankHeading.letters(heading.row().cell(place)).matches("(card|karte|merchant).*"))
+                .toArray();
+        long charges = unsigned.stream()
+                .filter(row -> heading.cell(row, Column.TYPE).equalsIgnoreCase("purchase")
+                        || IntStream.of(cards)
+                                .anyMatch(place -> !row.cell(place).isEmpty()))
+                .count();
+        for (Row row : unsigned) {
+            if (isBare || 2 * charges > rows.size() || BankWords.isOut(heading.cell(row, Column.TYPE))) {
                 throw new UnclearFileException(
                         row.number(),
-                        "the amount is positive, but the row looks like spending; use"
-                                + " --column side=NAME, --flip if positive amounts go out, or"
-                                + " --no-flip");
+                        "nothing proves that this amount comes in; use --flip if positive amounts go out, as on"
+                                + " a card, else --no-flip or --column side=NAME");
             }
-        }
-        if (found.has(Column.CARD) && 2 * positive > rows.size()) {
-            throw new UnclearFileException(
-                    found.row().number(),
-                    "most amounts of this card are positive; use --flip if they are" + " charges, else --no-flip");
         }
     }
 

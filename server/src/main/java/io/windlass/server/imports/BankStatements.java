@@ -16,6 +16,8 @@ final class BankStatements {
     private final List<ImportedTransfer> transfers = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Set<String> accounts = new TreeSet<>();
+    private final List<String> skipped = new ArrayList<>();
+    private Book.Kind kind = Book.Kind.CHECKED;
 
     /** {@code format} is the name of the file's format. */
     BankStatements(String format, BankOptions options) throws UnclearFileException {
@@ -30,21 +32,27 @@ final class BankStatements {
     void add(String account, Optional<BigDecimal> opening, List<BankEntry> entries, Optional<BigDecimal> closing)
             throws UnclearFileException {
         accounts.add(account);
-        if (accounts.size() > 1) {
-            throw new UnclearFileException(
-                    "the file has statements of several accounts, " + accounts + "; export each on its own");
+        if (!options.statement.orElse(account).equals(account)) {
+            entries.forEach(entry -> skip(Book.skip(entry.line(), "it belongs to " + account)));
+            return;
         }
         if (opening.isPresent() && closing.isPresent()) {
             RunningBalance.check(opening.get(), entries, closing.get());
             notes.add(
                     "checked: from " + opening.get() + " to " + closing.get() + "; the opening balance is not booked");
+        } else {
+            kind = Book.Kind.UNCHECKED;
         }
         for (BankEntry entry : entries) {
+            if (entry.amount().signum() == 0) {
+                skip(Book.skip(entry.line(), "it moves nothing"));
+            }
             transfers.addAll((options.flips()
                             ? new BankEntry(
                                     entry.line(),
                                     entry.date(),
                                     entry.reference(),
+                                    entry.bankId(),
                                     entry.description(),
                                     entry.party(),
                                     entry.amount().negate(),
@@ -54,8 +62,15 @@ final class BankStatements {
         }
     }
 
-    Book book() {
-        return new Book(transfers, notes);
+    void skip(String sentence) {
+        skipped.add(sentence);
+    }
+
+    Book book() throws UnclearFileException {
+        if (options.statement.isPresent() ? !accounts.contains(options.statement.get()) : accounts.size() > 1) {
+            throw new UnclearFileException("the file has statements of " + accounts + "; choose one with --statement");
+        }
+        return new Book(kind, transfers, notes, skipped);
     }
 
     /** Reads an amount that has a point or a comma as its decimal mark, and no grouping. */

@@ -9,8 +9,7 @@ final class BankWords {
             "d|dr|db|dbit|debit|débit|debet|s|soll|af|out|outgoing|withdrawal" + "|expense|belastung|ausgang|cargo|-");
     private static final Pattern IN =
             words("c|cr|crdt|credit|crédit|h|haben|bij|in|incoming|deposit|income" + "|gutschrift|eingang|abono|\\+");
-    private static final Pattern SPENDING =
-            words("purchase|sale|charge|fee|atm|pos|card.?payment|direct.?debit|lastschrift");
+
     private static final Pattern UNBOOKED =
             words("pending|reverted|declined|denied|rejected|failed|cancell?ed|void(ed)?"
                     + "|expired|blocked|unpaid|incomplete|scheduled|authori[sz]ed"
@@ -54,11 +53,6 @@ final class BankWords {
         return isOut(cell) || IN.matcher(cell).matches();
     }
 
-    /** Whether a cell suggests that money goes out, without naming a side. */
-    static boolean isSpending(String cell) {
-        return SPENDING.matcher(cell).matches() || (cell.length() > 2 && isOut(cell));
-    }
-
     static boolean isOpening(String cell) {
         return OPENING.matcher(cell).matches();
     }
@@ -67,7 +61,7 @@ final class BankWords {
         return CLOSING.matcher(cell).matches();
     }
 
-    /** Whether a cell says that its row states a balance and moves nothing. */
+    /** Whether a cell reads like the name of a balance. A payer may have written it too. */
     static boolean isBalance(String cell) {
         return isOpening(cell) || isClosing(cell) || BALANCE.matcher(cell).matches();
     }
@@ -79,11 +73,10 @@ final class BankWords {
 
     /** Whether the bank has booked a row with this status; an unknown one is refused. */
     static boolean isBooked(long line, String status, BankOptions options) throws UnclearFileException {
-        if (options.skipped.stream().anyMatch(status::equalsIgnoreCase)) {
+        if (options.skips(status)) {
             return false;
         }
-        if (options.booked.stream().anyMatch(status::equalsIgnoreCase)
-                || BOOKED.matcher(status).matches()) {
+        if (options.books(status) || BOOKED.matcher(status).matches()) {
             return true;
         }
         if (isUnbooked(status)) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Recognises the kind of a file, and reads it or says why it cannot be read. */
-final class BookFile {
+public final class BookFile {
     private static final int BEGINNING_BYTES = 8_192;
     private static final String AS_CSV = "; export the data as CSV, camt.053, OFX or MT940";
 
@@ -42,8 +42,15 @@ final class BookFile {
 
     private BookFile() {}
 
-    /** The transfers of a file, at least one; empty if it has businesses. */
-    static Optional<Book> read(Path file, Optional<Charset> encoding, BankOptions options) throws IOException {
+    /**
+     * The transfers of a file, at least one; empty if it has businesses.
+     *
+     * @param takesPayments whether it may be a payment file of the demo
+     */
+    public static Optional<Book> read(Path file, BankOptions options, boolean takesPayments) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("there is no file " + file);
+        }
         String beginning;
         try (InputStream bytes = Files.newInputStream(file)) {
             beginning = new String(bytes.readNBytes(BEGINNING_BYTES), StandardCharsets.ISO_8859_1);
@@ -55,14 +62,19 @@ final class BookFile {
         }
         Optional<Book> book = CamtFile.isOne(beginning.replace("\0", ""))
                 ? Optional.of(CamtFile.read(file, options))
-                : text(file, encoding.isPresent() ? encoding.get() : FileEncoding.orWindows1252(file), options);
+                : text(file, options, takesPayments);
         if (book.isPresent() && book.get().transfers().isEmpty()) {
-            throw new UnclearFileException("the file has nothing to book");
+            throw new UnclearFileException("the file has nothing to book"
+                    + book.get().skipped().stream()
+                            .findFirst()
+                            .map(why -> "; " + why)
+                            .orElse(""));
         }
         return book;
     }
 
-    private static Optional<Book> text(Path file, Charset charset, BankOptions options) throws IOException {
+    private static Optional<Book> text(Path file, BankOptions options, boolean takesPayments) throws IOException {
+        Charset charset = options.encoding.isPresent() ? options.encoding.get() : FileEncoding.orWindows1252(file);
         String text = new String(Files.readAllBytes(file), charset).replace("\uFEFF", "");
         String beginning =
                 text.substring(0, Math.min(text.length(), BEGINNING_BYTES)).strip();
@@ -77,6 +89,9 @@ final class BookFile {
         }
         if (Mt940File.isOne(beginning)) {
             return Optional.of(Mt940File.read(text, options));
+        }
+        if (options.statement.isPresent()) {
+            throw new UnclearFileException("--statement is for camt, MT940 and OFX");
         }
         if (beginning.startsWith("<") && BusinessImport.isMap(beginning)) {
             return Optional.empty();
@@ -96,10 +111,13 @@ final class BookFile {
             return Optional.of(Journal.read(file, charset, options));
         }
         CsvFile csv = FileEncoding.csv(file, charset);
-        Optional<Book> book = WiseHistory.read(csv, options);
+        Optional<Book> book = takesPayments ? BankFile.readPayments(csv, options) : Optional.empty();
+        book = book.isPresent() ? book : WiseHistory.read(csv, options);
         book = book.isPresent() ? book : BankFile.read(csv, options);
         if (book.isEmpty() && !BusinessImport.isTable(csv)) {
-            throw unknownTable(csv, options);
+            throw takesPayments
+                    ? new UnclearFileException("the heading is unknown; name the columns from,to,amount,currency,id")
+                    : unknownTable(csv, options);
         }
         return book;
     }

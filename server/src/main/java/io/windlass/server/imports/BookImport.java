@@ -23,9 +23,9 @@ import java.util.function.BiConsumer;
 /**
  * Opens the accounts that bookings name, and sends the bookings as transfers in the order of their
  * dates. An id is a hash of the booking and of the number of equal ones before it, so files may
- * overlap, and two equal payments of one day both count.
+ * overlap, and two equal payments of one day both count. {@link BankIds} finds rows that the bank has reworded.
  */
-final class BookImport {
+public final class BookImport {
     private static final int BATCH = 1_000;
 
     /** The ids that one row may use up: an earlier import has left each of them refused. */
@@ -50,28 +50,37 @@ final class BookImport {
     private long known;
     private long refused;
 
-    BookImport(NodeApi node, ProgressBar bar) {
+    public BookImport(NodeApi node, ProgressBar bar) {
         this.bar = bar;
         this.node = node;
     }
 
     /** Imports and prints the counts; true if no transfer was refused. */
-    boolean run(List<ImportedTransfer> bookings, BiConsumer<JsonObject, String> out, PrintStream err)
+    public boolean run(Book book, BankOptions options, BiConsumer<JsonObject, String> out, PrintStream err)
             throws IOException {
-        checkAmounts(bookings);
-        refuseOwnJournal(bookings);
-        List<ImportedTransfer> sorted = bookings.stream()
+        checkAmounts(book.transfers());
+        refuseOwnJournal(book.transfers());
+        List<ImportedTransfer> sorted = book.transfers().stream()
                 .sorted(Comparator.comparing(ImportedTransfer::date))
                 .toList();
+        Set<ImportedTransfer> present = new BankIds(node, options, err).present(sorted, book.kind());
+        book.skipped().forEach(err::println);
         for (ImportedTransfer booking : sorted) {
-            account(booking.from(), booking.currency());
-            account(booking.to(), booking.currency());
+            if (!present.contains(booking)) {
+                account(booking.from(), booking.currency());
+                account(booking.to(), booking.currency());
+            }
         }
         hasValueDates =
                 node.get("/v1/info").map(info -> info.getInteger("format", 0)).orElse(0) >= 3;
         List<Sending> batch = new ArrayList<>();
         Set<String> credited = new HashSet<>();
         for (ImportedTransfer booking : sorted) {
+            int occurrence = occurrences.merge(booking.content() + booking.separateId(), 1, Integer::sum);
+            if (present.contains(booking)) {
+                known++;
+                continue;
+            }
             // A batch does not promise that an item can spend what an earlier one brings.
             String from = account(booking.from(), booking.currency());
             if (batch.size() == BATCH || (credited.contains(from) && customers.contains(from))) {
@@ -81,19 +90,20 @@ final class BookImport {
                 credited.clear();
             }
             credited.add(account(booking.to(), booking.currency()));
-            batch.add(new Sending(booking, occurrences.merge(booking.content(), 1, Integer::sum), 0, 1));
+            batch.add(new Sending(booking, occurrence, 0, 1));
         }
         send(batch, err);
         bar.show("import", sorted.size(), sorted.size());
+        int skipped = book.skipped().size();
         out.accept(
-                JsonObject.of("booked", booked, "known", known, "refused", refused),
+                JsonObject.of("booked", booked, "known", known, "refused", refused, "skipped", skipped),
                 transfers(booked)
                         + " booked, "
                         + known
                         + (known == 1 ? " was" : " were")
                         + " there already, "
                         + refused
-                        + " refused");
+                        + " refused" + (skipped == 0 ? "" : ", " + skipped + " skipped"));
         return refused == 0;
     }
 
@@ -108,6 +118,11 @@ final class BookImport {
     /** A count with its noun. */
     static String transfers(long count) {
         return count + (count == 1 ? " transfer" : " transfers");
+    }
+
+    /** A text as a transfer keeps it. */
+    static String stored(String text) {
+        return shortened(text, DESCRIPTION_CHARS_MAX);
     }
 
     /** A text on one line, cut to {@code chars}. */
@@ -226,11 +241,14 @@ final class BookImport {
 
     private JsonObject transfer(Sending sending) throws IOException {
         ImportedTransfer booking = sending.booking;
-        String name =
-                booking.content() + "\0" + sending.occurrence + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
+        String name = booking.content() + booking.separateId() + "\0" + sending.occurrence
+                + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
         JsonObject metadata = JsonObject.of("date", booking.date().toString());
         if (!booking.reference().isEmpty()) {
-            metadata.put("reference", shortened(booking.reference(), DESCRIPTION_CHARS_MAX));
+            metadata.put("reference", stored(booking.reference()));
+        }
+        if (!booking.separateId().isEmpty()) {
+            metadata.put("bank_id", stored(booking.bankId()));
         }
         JsonObject transfer = new JsonObject()
                 .put(
@@ -245,7 +263,7 @@ final class BookImport {
         if (hasValueDates) {
             transfer.put("value_date", booking.date().toString());
         }
-        String description = shortened(booking.description(), DESCRIPTION_CHARS_MAX);
+        String description = stored(booking.description());
         return description.isEmpty() ? transfer : transfer.put("description", description);
     }
 }

@@ -43,6 +43,9 @@ final class CamtFile {
                         count++;
                         if (text(entry, "Sts").equals("BOOK")) {
                             entries.add(entry(entry, count));
+                        } else {
+                            statements.skip(
+                                    "entry " + count + " is not booked: its status is \"" + text(entry, "Sts") + "\"");
                         }
                     }
                     statements.add(
@@ -81,6 +84,7 @@ final class CamtFile {
         return new BankEntry(
                 number,
                 DateOrder.YMD.read(number, date.replaceFirst("(?<=^.{10}).*", "")),
+                text(entry, "AcctSvcrRef"),
                 text(entry, "AcctSvcrRef"),
                 purpose.isEmpty() ? text(entry, "AddtlNtryInf") : purpose,
                 party,

@@ -9,8 +9,6 @@ import io.windlass.server.imports.prometheus.PrometheusOptions;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +43,6 @@ public final class Import extends Subcommand {
     @Mixin
     private TargetOptions target;
 
-    @Option(
-            names = "--encoding",
-            paramLabel = "NAME",
-            description = "of the file's text, if it is not UTF-8, UTF-16 or Windows-1252")
-    private Optional<Charset> encoding = Optional.empty();
-
     @Option(names = "--dry-run", description = "show how a file of money is understood, and book nothing")
     private boolean isDry;
 
@@ -65,8 +57,7 @@ public final class Import extends Subcommand {
         boolean isMove = sources.stream().anyMatch(PrometheusMove::isSource);
         for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
             String name = given.longestName();
-            boolean isForFile =
-                    has("bank", name) || List.of("--encoding", "--dry-run").contains(name);
+            boolean isForFile = has("bank", name) || name.equals("--dry-run");
             if (isMove ? isForFile : has("prometheus", name)) {
                 throw usage(name + " is " + (isMove ? "not" : "only") + " for Prometheus");
             }
@@ -93,13 +84,11 @@ public final class Import extends Subcommand {
     }
 
     private void importFile(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new IOException("there is no file " + file);
-        }
+
         if (isDry && isJson()) {
             throw usage("--dry-run prints for people: leave out --json");
         }
-        Optional<Book> book = BookFile.read(file, encoding, bank);
+        Optional<Book> book = BookFile.read(file, bank, false);
         if (isDry) {
             book.orElseThrow(() -> new IOException("the file has businesses, and --dry-run is for money"))
                     .print(terminal().out());
@@ -108,8 +97,8 @@ public final class Import extends Subcommand {
         NodeApi node = target.connect(terminal());
         PrintStream err = terminal().err();
         boolean isWhole = book.isPresent()
-                ? new BookImport(node, bar()).run(book.get().transfers(), this::print, err)
-                : new BusinessImport(err).run(file, encoding, node, this::print);
+                ? new BookImport(node, bar()).run(book.get(), bank, this::print, err)
+                : new BusinessImport(err).run(file, bank.encoding, node, this::print);
         if (!isWhole) {
             throw new IOException("the node refused a part of " + file + ", see above");
         }

@@ -10,8 +10,9 @@ import java.time.LocalDate;
  * @param line its line in the file
  * @param reference the file's identifier for it, which need not be unique; may be empty
  * @param amount above zero
+ * @param bankId the bank's own id of the entry; may be empty
  */
-record ImportedTransfer(
+public record ImportedTransfer(
         long line,
         LocalDate date,
         String reference,
@@ -19,9 +20,11 @@ record ImportedTransfer(
         String from,
         String to,
         BigDecimal amount,
-        String currency) {
+        String currency,
+        String bankId) {
     /** Some programs save accented letters decomposed; the row is still the same row. */
-    ImportedTransfer {
+    public ImportedTransfer {
+        bankId = bankId.matches("(?i)[-0]*|nonref|notprovided|n/?a") ? "" : bankId;
         reference = Normalizer.normalize(reference, Normalizer.Form.NFC);
         description = Normalizer.normalize(description, Normalizer.Form.NFC);
         from = Normalizer.normalize(from, Normalizer.Form.NFC);
@@ -39,5 +42,10 @@ record ImportedTransfer(
                 to,
                 amount.stripTrailingZeros().toPlainString(),
                 currency);
+    }
+
+    /** The bank's id, unless the reference has it already. */
+    String separateId() {
+        return bankId.equals(reference) ? "" : bankId;
     }
 }

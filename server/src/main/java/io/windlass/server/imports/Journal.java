@@ -1,6 +1,6 @@
 package io.windlass.server.imports;
 
-import io.windlass.server.imports.payments.DecimalMark;
+import io.windlass.server.imports.rows.DecimalMark;
 import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.BufferedReader;
@@ -71,8 +71,11 @@ final class Journal {
         }
         ToIntFunction<String> marks = journal.marks();
         List<ImportedTransfer> bookings = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         for (JournalTransaction entry : journal.entries) {
-            bookings.addAll(entry.bookings(marks, options.currency));
+            if (!bookings.addAll(entry.bookings(marks, options.currency))) {
+                skipped.add(Book.skip(entry.line(), "it moves nothing"));
+            }
         }
         Map<String, Map<String, BigDecimal>> balances = new HashMap<>();
         int checked = 0;
@@ -82,11 +85,13 @@ final class Journal {
             checked += entry.check(balances, marks, options.currency);
         }
         return new Book(
+                Book.Kind.UNCHECKED,
                 bookings,
                 List.of("format: journal, with "
                         + journal.entries.size()
                         + " entries; balance assertions checked: "
-                        + checked));
+                        + checked),
+                skipped);
     }
 
     /** The decimal mark of each commodity: its declared one, or that of all others together. */

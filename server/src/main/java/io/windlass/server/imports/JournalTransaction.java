@@ -192,7 +192,7 @@ final class JournalTransaction {
             String from = payers.element();
             String to = payees.element();
             BigDecimal amount = sums.get(from).negate().min(sums.get(to));
-            bookings.add(new ImportedTransfer(line, date, code, description, from, to, amount, currency));
+            bookings.add(new ImportedTransfer(line, date, code, description, from, to, amount, currency, ""));
             if (sums.merge(from, amount, BigDecimal::add).signum() == 0) {
                 payers.remove();
             }
@@ -206,5 +206,9 @@ final class JournalTransaction {
     private static String decoded(String name) {
         return ESCAPES.matcher(name)
                 .replaceAll(run -> Matcher.quoteReplacement(URLDecoder.decode(run.group(), StandardCharsets.UTF_8)));
+    }
+
+    long line() {
+        return line;
     }
 }

@@ -105,10 +105,14 @@ final class Mt940File {
         String reference = Objects.toString(field.getComponent(Field61.REFERENCE_FOR_THE_ACCOUNT_OWNER), "")
                 .replace("NONREF", "");
         boolean hasParts = details.matches("(?s)[0-9]{3}\\?.*");
+        LocalDate date = date(line, field);
+        // Many banks number their entries anew each day.
+        String id = Objects.toString(field.getComponent(Field61.REFERENCE_OF_THE_ACCOUNT_SERVICING_INSTITUTION), "");
         return new BankEntry(
                 line,
-                date(line, field),
+                date,
                 reference,
+                WrittenAmount.isFilled(id) ? date + "/" + id : "",
                 hasParts ? parts(details, 20, 29) : details,
                 hasParts ? parts(details, 32, 33) : "",
                 mark.equals("D") || mark.equals("RC") ? amount.negate() : amount,

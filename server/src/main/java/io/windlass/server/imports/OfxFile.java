@@ -103,6 +103,7 @@ final class OfxFile {
                 line,
                 DateOrder.YMD.read(line, fields.getOrDefault("DTPOSTED", "").replaceFirst("(?<=^.{8}).*", "")),
                 fields.getOrDefault("FITID", ""),
+                fields.getOrDefault("FITID", ""),
                 fields.getOrDefault("MEMO", ""),
                 fields.getOrDefault("NAME", ""),
                 amount,

@@ -25,7 +25,8 @@ final class RunningBalance {
     }
 
     /** Refuses a last entry that reads like a balance and has the value of the closing one. */
-    static void refuseClosingRow(BigDecimal opening, List<BankEntry> entries) throws UnclearFileException {
+    static void refuseClosingRow(BigDecimal opening, List<BankEntry> entries, BankOptions options)
+            throws UnclearFileException {
         if (entries.isEmpty()) {
             return;
         }
@@ -34,9 +35,11 @@ final class RunningBalance {
                 .limit(entries.size() - 1L)
                 .map(BankEntry::change)
                 .reduce(opening, BigDecimal::add);
-        if (before.compareTo(last.change()) == 0 && BankRows.mentionsTotal(last.description())) {
+        if (before.compareTo(last.change()) == 0
+                && BankRows.mentionsTotal(last.description())
+                && !options.books(last.description())) {
             throw new UnclearFileException(
-                    last.line(), "the amount is the closing balance; remove the line if it is no booking");
+                    last.line(), "the amount is the closing balance; remove the line, or use --book with its text");
         }
     }
 

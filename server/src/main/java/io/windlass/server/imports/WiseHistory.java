@@ -29,15 +29,20 @@ record WiseHistory(List<String> names, BankOptions options) {
         }
         WiseHistory history = new WiseHistory(header.get().columns(), options);
         List<ImportedTransfer> transfers = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         try (CsvReader rows = csv.rowsBelow(header.get())) {
             for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
-                transfers.addAll(history.transfers(row.get()));
+                if (!transfers.addAll(history.transfers(row.get()))) {
+                    skipped.add(Book.skip(row.get().number(), history.cell(row.get(), "status")));
+                }
             }
         }
         return Optional.of(new Book(
+                Book.Kind.UNCHECKED,
                 transfers,
                 List.of("format: Wise's list of transfers; OUT books the source"
-                        + " and its fee, IN the target, NEUTRAL both")));
+                        + " and its fee, IN the target, NEUTRAL both"),
+                skipped));
     }
 
     private List<ImportedTransfer> transfers(Row row) throws UnclearFileException {
@@ -47,8 +52,7 @@ record WiseHistory(List<String> names, BankOptions options) {
         if (row.cells().isEmpty() || !BankWords.isBooked(row.number(), cell(row, "status"), options)) {
             return List.of();
         }
-        if (cell(row, "status").equalsIgnoreCase("refunded")
-                && options.booked.stream().noneMatch("refunded"::equalsIgnoreCase)) {
+        if (cell(row, "status").equalsIgnoreCase("refunded") && !options.books("refunded")) {
             throw new UnclearFileException(
                     row.number(),
                     "REFUNDED does not tell whether the row is the payment or its refund;"
@@ -78,6 +82,7 @@ record WiseHistory(List<String> names, BankOptions options) {
         return new BankEntry(
                 row.number(),
                 DateOrder.YMD.read(row.number(), date),
+                cell(row, "id"),
                 cell(row, "id"),
                 cell(row, "reference"),
                 cell(row, other + "name"),

@@ -1,7 +1,7 @@
 package io.windlass.server.imports;
 
 import io.windlass.base.csv.Row;
-import io.windlass.server.imports.payments.DecimalMark;
+import io.windlass.server.imports.rows.DecimalMark;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.math.BigDecimal;
 import java.text.Normalizer;

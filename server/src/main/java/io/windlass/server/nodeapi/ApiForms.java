@@ -18,7 +18,11 @@ public final class ApiForms {
     }
 
     public static String accountPath(String account) {
-        return "/v1/accounts/"
-                + URLEncoder.encode(account, StandardCharsets.UTF_8).replace("+", "%20");
+        return "/v1/accounts/" + encoded(account);
+    }
+
+    /** A text as a part of a path or a query. */
+    public static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

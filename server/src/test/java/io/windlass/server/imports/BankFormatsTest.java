@@ -10,7 +10,7 @@ import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -119,7 +119,7 @@ class BankFormatsTest {
 
     @Test
     void anUnknownStatusIsRefusedUntilAnOptionDecides() throws IOException {
-        String file = "date,amount,status\n2026-01-02,€5,Completed\n2026-01-03,€-2,Held";
+        String file = "date,amount,status\n2026-01-02,€+5,Completed\n2026-01-03,€-2,Held";
 
         refused(file, "--skip");
         assertEquals("5", change(file, "--skip", "held"));
@@ -127,7 +127,7 @@ class BankFormatsTest {
 
     @Test
     void aStatusInAnotherColumnIsHeededOrRefused() throws IOException {
-        String rows = "\n2026-01-02,€5,Posted\n2026-01-03,€-2,Declined";
+        String rows = "\n2026-01-02,€+5,Posted\n2026-01-03,€-2,Declined";
 
         assertEquals("5", change("date,amount,Transaction status" + rows));
         assertEquals("5", change("date,amount,Info" + rows));
@@ -152,6 +152,64 @@ class BankFormatsTest {
         assertEquals("-2", change("2026-01-02,x,€-2", "--column=date=1", "--column=amount=3"));
     }
 
+    @Test
+    void amountsWithoutAnySignNeedBalancesOrAnOption() throws IOException {
+        String file = "date,payee,amount\n2026-03-14,Fuel,€40\n2026-03-15,Books,€20\n";
+
+        refused(file, "--no-flip");
+        refused(file.replace("payee", "Card used") + "2026-03-16,Thanks,€-5", "--flip");
+        assertEquals("-60", change(file, "--flip"));
+        assertEquals("60", change(file, "--no-flip"));
+        assertEquals("60", change("date,amount,balance\n2026-03-14,€40,41\n2026-03-15,€20,61"));
+    }
+
+    @Test
+    void aPaymentThatReadsLikeABalanceIsNeverDropped() throws IOException {
+        String file = "date,memo,amount\n2026-03-02,Deposit,€200\n2026-03-16,Final balance,€200\n"
+                + "2026-03-20,Boards,€-50\n";
+
+        refused(file, "--book \"Final balance\"");
+        refused(file + "2026-03-16,Balance 1042,€200", "line 3");
+        assertEquals("350", change(file, "--book=final balance"));
+        assertEquals("150", change(file, "--skip=final balance"));
+        assertEquals("5", change("date,memo,amount,balance\n2026-03-02,A,€2,12\n2026-03-03,Final balance,€3,15"));
+    }
+
+    @Test
+    void aBalanceThatTheSumsConfirmIsSkipped() throws IOException {
+        assertEquals("2", change("date,memo,amount\n2026-01-02,A,€9\n2026-01-03,B,€-7\n2026-01-31,Balance,€2"));
+        assertEquals(
+                "-3",
+                change("date,memo,debit,credit\n2026-01-31,Closing balance,€1,\n2026-01-03,Tea,€3,\n"
+                        + "2026-01-01,Opening balance,,€2"));
+    }
+
+    @Test
+    void aLastRowWithoutThePayeeOfAllOthersClosesTheTable() throws IOException {
+        String file = "date,payee,memo,amount\n2026-01-02,Inn,Tea,€-3\n2026-01-31,%s,Closing balance,€90";
+
+        assertEquals("-3", change(file.formatted("")));
+        refused(file.formatted("Mill Ltd"), "--skip");
+    }
+
+    @Test
+    void oneOfSeveralAccountsCanBeChosen() throws IOException {
+        String file =
+                MT940 + MT940.replace("202051", "7").replace("D3,50", "D4,50").replace("EUR7,50", "EUR6,50");
+
+        refused(file, "[12030000/202051, 12030000/7]; choose one with --statement");
+        assertEquals("-3.5", change(file, "--statement=12030000/7"));
+    }
+
+    @Test
+    void aPendingEntryOfCamtIsNamed() throws IOException {
+        Path file = Files.writeString(directory.resolve("file"), CAMT);
+
+        assertEquals(
+                List.of("entry 2 is not booked: its status is \"PDNG\""),
+                BookFile.read(file, new BankOptions(), false).orElseThrow().skipped());
+    }
+
     private void refused(String text, String cure) {
         String message =
                 assertThrows(UnclearFileException.class, () -> change(text)).getMessage();
@@ -165,7 +223,7 @@ class BankFormatsTest {
         Path file = Files.writeString(directory.resolve("file"), text, Charset.forName("windows-1252"));
         BigDecimal sum = BigDecimal.ZERO;
         for (ImportedTransfer one :
-                BookFile.read(file, Optional.empty(), options).orElseThrow().transfers()) {
+                BookFile.read(file, options, false).orElseThrow().transfers()) {
             sum = one.to().equals(options.account) ? sum.add(one.amount()) : sum;
             sum = one.from().equals(options.account) ? sum.subtract(one.amount()) : sum;
         }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +70,7 @@ class BookFilesTest {
 
     @Test
     void anAccentIsTheSameInBothOfItsEncodings() throws IOException {
-        String file = "date,amount,payee\n2026-01-02,€5,Caf";
+        String file = "date,amount,payee\n2026-01-02,€-5,Caf";
 
         assertEquals(read(file + "é"), read(file + "e\u0301"));
     }
@@ -84,7 +83,7 @@ class BookFilesTest {
 
     private List<String> read(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), text);
-        return BookFile.read(file, Optional.empty(), new BankOptions()).orElseThrow().transfers().stream()
+        return BookFile.read(file, new BankOptions(), false).orElseThrow().transfers().stream()
                 .map(booking -> booking.content().replaceAll("\0+", " "))
                 .toList();
     }

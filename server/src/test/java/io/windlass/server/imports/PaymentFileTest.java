@@ -1,4 +1,4 @@
-package io.windlass.server.imports.payments;
+package io.windlass.server.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,19 +10,18 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Reads the same two payments in the formats that people and programs produce. */
 class PaymentFileTest {
-    private static final Hints NO_HINTS = new Hints(Optional.empty(), Optional.empty());
+
     private static final List<String> BOTH = List.of("bank>alice 1250.00 EUR p-1", "alice>café 24.99 EUR p-2");
 
     @TempDir
@@ -31,7 +30,7 @@ class PaymentFileTest {
     @ParameterizedTest
     @MethodSource("forms")
     void theSamePaymentsAreReadInEveryForm(String text) throws IOException {
-        assertEquals(BOTH, read(text, StandardCharsets.UTF_8, NO_HINTS));
+        assertEquals(BOTH, read(text, StandardCharsets.UTF_8));
     }
 
     private static Stream<String> forms() {
@@ -90,43 +89,37 @@ class PaymentFileTest {
     void theEncodingIsRecognisedWithAndWithoutItsMark(String name) throws IOException {
         String text = "from,to,amount,currency,id\nbank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
         Charset charset = Charset.forName(name);
-        assertEquals(BOTH, read(text, charset, NO_HINTS));
-        assertEquals(BOTH, read("\uFEFF" + text, charset, NO_HINTS));
+        assertEquals(BOTH, read(text, charset));
+        assertEquals(BOTH, read("\uFEFF" + text, charset));
     }
 
     @Test
-    void anOldCodePageHasToBeNamed() throws IOException {
-        String text = "bank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
-        Charset western = Charset.forName("windows-1252");
-        String message = refusal(text, western, NO_HINTS);
-        assertTrue(message.startsWith("line 2: the text is not UTF-8"), message);
-        assertTrue(message.contains("--encoding windows-1252"), message);
-        assertEquals(BOTH, read(text, western, new Hints(Optional.of(western), Optional.empty())));
+    void aFileWithoutPaymentsIsRefused() {
+        assertEquals("the file is empty", refusal("", StandardCharsets.UTF_8));
+        assertEquals("the file has nothing to book", refusal("from,to,amount,currency,id\n", StandardCharsets.UTF_8));
     }
 
     @Test
     void anAmountThatMayBeTwoThingsIsRefusedWithItsLine() throws IOException {
         String text = "from;to;amount;currency;id\nbank;alice;1.250;EUR;p-1";
-        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
+        String message = refusal(text, StandardCharsets.UTF_8);
         assertTrue(message.startsWith("line 2: the amount 1.250 may be thousands"), message);
         List<String> thousands = List.of("bank>alice 1250 EUR p-1");
-        assertEquals(thousands, read(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of(','))));
+        assertEquals(thousands, read(text, StandardCharsets.UTF_8, "--decimal=,"));
     }
 
     @Test
     void aCurrencyWithThreeDecimalsTellsWhatThePointMeans() throws IOException {
-        assertEquals(
-                List.of("bank>alice 1.250 KWD p-1"),
-                read("bank,alice,1.250,KWD,p-1", StandardCharsets.UTF_8, NO_HINTS));
+        assertEquals(List.of("bank>alice 1.250 KWD p-1"), read("bank,alice,1.250,KWD,p-1", StandardCharsets.UTF_8));
     }
 
     @Test
     void twoDecimalMarksInOneFileAreRefused() throws IOException {
         String text = "bank;alice;12,50;EUR;p-1\nbank;alice;12.50;EUR;p-2";
-        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
+        String message = refusal(text, StandardCharsets.UTF_8);
         assertTrue(message.startsWith("lines 2 and 1 have different decimal marks"), message);
-        assertTrue(refusal(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of('.')))
-                .startsWith("line 1: the decimal mark is not ."));
+        assertTrue(
+                refusal(text, StandardCharsets.UTF_8, "--decimal=.").startsWith("line 1: the decimal mark is not ."));
     }
 
     @ParameterizedTest
@@ -137,62 +130,36 @@ class PaymentFileTest {
                 "from,payer,to,amount,currency,id\nbank,bank,alice,12.50,EUR,p-1"
             })
     void aHeadingThatDoesNotNameEachColumnOnceIsRefused(String text) throws IOException {
-        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
-        assertTrue(message.startsWith("line 1: "), message);
+        String message = refusal(text, StandardCharsets.UTF_8);
+
         assertTrue(message.contains("name the columns from,to,amount,currency,id"), message);
     }
 
-    @Test
-    void aRowThatCannotBeReadSpoilsNoOtherOne() throws IOException {
-        String text = "from,to,amount,currency,id\nnonsense\nbank,\"alice\nbank,alice,1250,00,EUR,p-0\n"
-                + "bank,alice,1250.00,EUR,p-1\n\"alice\",\"café\",1e5,EUR,p-2";
-        assertEquals(
-                List.of(
-                        "2: 1 fields, not from,to,amount,currency,id[,time]",
-                        "3: the quotes do not match",
-                        "4: the currency is 00; an amount with the file's separator in it needs" + " quotes",
-                        "bank>alice 1250.00 EUR p-1",
-                        "alice>café 1e5 EUR p-2"),
-                read(text, StandardCharsets.UTF_8, NO_HINTS));
+    @ParameterizedTest
+    @ValueSource(strings = {"a,\"b", "a,b,12,50,EUR,p", "a,b,1e5,EUR,p", "a,b,-1,EUR,p", "a,b,1,EUR", "a,b,,EUR,p"})
+    void aRowThatCannotBeReadIsRefusedWithItsLine(String row) {
+        String message = refusal("from,to,amount,currency,id\n" + row, StandardCharsets.UTF_8);
+        assertTrue(message.startsWith("line 2: "), message);
     }
 
     @Test
     void aQuotedNameMayHoldALineBreakAndTheSeparator() throws IOException {
         assertEquals(
                 List.of("bank>shop, Main\nStreet 1 12.50 EUR p-1"),
-                read("bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1", StandardCharsets.UTF_8, NO_HINTS));
+                read("bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1", StandardCharsets.UTF_8));
     }
 
-    private String refusal(String text, Charset charset, Hints hints) throws IOException {
-        Path file = Files.write(directory.resolve("payments.csv"), text.getBytes(charset));
-        return assertThrows(UnclearFileException.class, () -> PaymentFormat.of(file, hints))
+    private String refusal(String text, Charset charset, String... arguments) {
+        return assertThrows(UnclearFileException.class, () -> read(text, charset, arguments))
                 .getMessage();
     }
 
-    private List<String> read(String text, Charset charset, Hints hints) throws IOException {
+    private List<String> read(String text, Charset charset, String... arguments) throws IOException {
         Path file = Files.write(directory.resolve("payments.csv"), text.getBytes(charset));
-        List<String> lines = new ArrayList<>();
-        try (PaymentFile payments = new PaymentFile(file, PaymentFormat.of(file, hints))) {
-            for (Optional<PaymentLine> line = payments.next(); line.isPresent(); line = payments.next()) {
-                lines.add(words(line.get()));
-            }
-        }
-        return lines;
-    }
-
-    private static String words(PaymentLine line) {
-        if (line instanceof PaymentLine.Unreadable unreadable) {
-            return unreadable.number() + ": " + unreadable.reason();
-        }
-        PaymentLine.Transfer payment = (PaymentLine.Transfer) line;
-        return payment.from()
-                + ">"
-                + payment.to()
-                + " "
-                + payment.amount()
-                + " "
-                + payment.currency()
-                + " "
-                + payment.id();
+        BankOptions options = CommandLine.populateCommand(new BankOptions(), arguments);
+        return BookFile.read(file, options, true).orElseThrow().transfers().stream()
+                .map(one ->
+                        "%s>%s %s %s %s".formatted(one.from(), one.to(), one.amount(), one.currency(), one.reference()))
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
-package io.windlass.server.imports.payments;
+package io.windlass.server.imports.rows;
 
 import io.windlass.base.csv.Row;
-import io.windlass.server.imports.rows.UnclearFileException;
 import java.text.Normalizer;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,6 +65,9 @@ public final class DecimalMark {
      */
     public char found(Optional<Character> said) throws UnclearFileException {
         if (said.isPresent()) {
+            if (said.get() != '.' && said.get() != ',') {
+                throw new UnclearFileException("--decimal is . or ,");
+            }
             OptionalLong other = said.get() == '.' ? commaLine : pointLine;
             if (other.isPresent()) {
                 throw new UnclearFileException(other.getAsLong(), "the decimal mark is not " + said.get());

@@ -1,0 +1,179 @@
+package io.windlass.server.imports;
+
+import io.vertx.core.json.JsonObject;
+import io.windlass.server.imports.rows.UnclearFileException;
+import io.windlass.server.nodeapi.ApiForms;
+import io.windlass.server.nodeapi.NodeApi;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the rows that an account has already, by the bank's ids. A transaction id cannot do that: it is scoped to a
+ * payer whose name the bank may reword, and released versions derive it from the texts. Used for one import.
+ */
+final class BankIds {
+    /** A bank may move the date of an entry by some days. An id that comes again later names another payment. */
+    private static final int DAYS_MAX = 14;
+
+    private final NodeApi node;
+    private final BankOptions options;
+    private final PrintStream err;
+
+    /** The imported transfers that no row has matched yet, by their content. */
+    private final Map<String, Deque<ImportedTransfer>> earlier = new HashMap<>();
+
+    BankIds(NodeApi node, BankOptions options, PrintStream err) {
+        this.node = node;
+        this.options = options;
+        this.err = err;
+    }
+
+    /** The rows that must not be booked again, by identity; {@code sorted} has the oldest first. */
+    Set<ImportedTransfer> present(List<ImportedTransfer> sorted, Book.Kind kind) throws IOException {
+        List<ImportedTransfer> rows =
+                sorted.stream().filter(row -> !row.bankId().isEmpty()).toList();
+        for (String account : rows.stream()
+                .flatMap(row -> Stream.of(options.account, options.account + ":" + row.currency()))
+                .distinct()
+                .toList()) {
+            read(account, rows.get(0).date().minusDays(DAYS_MAX));
+        }
+        Set<ImportedTransfer> present = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (ImportedTransfer row : rows) {
+            // Released versions did not keep a separate id.
+            if (take(content(row) + BookImport.stored(row.separateId())) || take(content(row))) {
+                present.add(row);
+            }
+        }
+        if (options.sameId.equals(Optional.of(BankOptions.SameId.NEW))) {
+            return present;
+        }
+        var unmatched = earlier.values().stream().flatMap(Deque::stream).collect(Collectors.groupingBy(this::key));
+        var inFile = rows.stream().collect(Collectors.groupingBy(this::key));
+        for (ImportedTransfer row : rows) {
+            List<ImportedTransfer> namesakes = inFile.get(key(row));
+            if (!present.contains(row)
+                    && (isReworded(row, unmatched.getOrDefault(key(row), List.of()), namesakes.size() == 1)
+                            || (kind != Book.Kind.CHECKED && isRepeated(row, namesakes, present)))) {
+                err.println(Book.skip(row.line(), "its id " + row.bankId() + " is there already"));
+                present.add(row);
+            }
+        }
+        return present;
+    }
+
+    private boolean take(String content) {
+        return earlier.containsKey(content) && earlier.get(content).poll() != null;
+    }
+
+    private boolean isReworded(ImportedTransfer row, List<ImportedTransfer> booked, boolean isUnique)
+            throws UnclearFileException {
+        // A short number may only count the rows of one export.
+        int days = row.bankId().matches("[0-9]{1,3}") ? 0 : DAYS_MAX;
+        for (ImportedTransfer old : booked) {
+            if (Math.abs(old.date().toEpochDay() - row.date().toEpochDay()) <= days) {
+                if (!isUnique || old.amount().compareTo(row.amount()) != 0) {
+                    requireOption(row, "was booked with " + old.amount() + " on " + old.date());
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isRepeated(ImportedTransfer row, List<ImportedTransfer> namesakes, Set<ImportedTransfer> present)
+            throws UnclearFileException {
+        for (ImportedTransfer other : namesakes) {
+            if ((other.line() < row.line() || present.contains(other))
+                    && other.date().equals(row.date())
+                    && other.amount().compareTo(row.amount()) == 0) {
+                requireOption(row, "is in line " + other.line() + " too");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void requireOption(ImportedTransfer row, String trouble) throws UnclearFileException {
+        if (options.sameId.isEmpty()) {
+            throw new UnclearFileException(
+                    row.line(),
+                    "the id " + row.bankId() + " " + trouble
+                            + "; use --same-id known to skip such rows, or --same-id new to book them");
+        }
+    }
+
+    /** A payment shares its id with its fee, and at some banks with its refund. */
+    private List<Object> key(ImportedTransfer one) {
+        List<String> accounts = accounts(one);
+        return List.of(
+                BookImport.stored(one.bankId()),
+                one.currency(),
+                accounts.indexOf(name(options.account, one)),
+                accounts.contains(BankEntry.FEES));
+    }
+
+    private static String content(ImportedTransfer one) {
+        return String.join(
+                "\0",
+                one.date().toString(),
+                BookImport.stored(one.reference()),
+                BookImport.stored(one.description()),
+                accounts(one).toString(),
+                one.amount().stripTrailingZeros().toPlainString(),
+                one.currency());
+    }
+
+    private static List<String> accounts(ImportedTransfer one) {
+        return List.of(name(one.from(), one), name(one.to(), one));
+    }
+
+    /** An account without the suffix of a second currency. */
+    private static String name(String account, ImportedTransfer one) {
+        return account.replace(":" + one.currency(), "");
+    }
+
+    private void read(String account, LocalDate first) throws IOException {
+        if (node.get(ApiForms.accountPath(account) + "?consistency=strong").isEmpty()) {
+            return;
+        }
+        String path = "/v1/transfers?consistency=strong&limit=1000&account_id=" + ApiForms.encoded(account);
+        for (String cursor = ""; cursor != null; ) {
+            JsonObject page = node.get(cursor.isEmpty() ? path : path + "&cursor=" + ApiForms.encoded(cursor))
+                    .orElseThrow(() -> new IOException("the target does not list the transfers of " + account));
+            for (JsonObject one : ApiForms.objects(page, "transfers")) {
+                JsonObject metadata = one.getJsonObject("metadata");
+                Optional<LocalDate> date = DateOrder.YMD.parse(metadata.getString("date", ""));
+                if (date.isPresent() && !date.get().isBefore(first)) {
+                    String reference = metadata.getString("reference", "");
+                    ImportedTransfer old = new ImportedTransfer(
+                            0,
+                            date.get(),
+                            reference,
+                            one.getString("description"),
+                            one.getString("from_account"),
+                            one.getString("to_account"),
+                            new BigDecimal(one.getString("amount")),
+                            one.getString("currency"),
+                            metadata.getString("bank_id", reference));
+                    earlier.computeIfAbsent(content(old) + old.separateId(), any -> new ArrayDeque<>(1))
+                            .add(old);
+                }
+            }
+            cursor = page.getString("next_cursor");
+        }
+    }
+}

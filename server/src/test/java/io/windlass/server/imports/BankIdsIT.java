@@ -1,0 +1,110 @@
+package io.windlass.server.imports;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.base.client.Await;
+import io.windlass.server.cli.VerbRun;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Exports that overlap, imported into a node with four partitions. */
+class BankIdsIT {
+    private static final String HEADING = "Date,Payee,Amount (EUR),Fee,Transaction ID\n";
+
+    @TempDir
+    private static Path directory;
+
+    private static RunningServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = Launch.on(directory.resolve("data"))
+                .with("groups.money.partitions=4")
+                .startReady();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @Test
+    void aRewordedRowIsKnownAndAChangedAmountIsRefused() throws IOException {
+        run("a", HEADING + "2026-01-02,ACME*1,100,1,T1\n2026-01-03,Inn,-20,,T2").done();
+        String later = HEADING + "2026-01-03,Acme Ltd,100,1,T1\n2026-01-03,Inn,-20,,T2\n2026-01-03,Inn,-20,,T3\n";
+
+        VerbRun second = run("a", later + "Total,,60").done();
+        assertEquals("1 transfer booked, 3 were there already, 0 refused, 1 skipped\n", second.output());
+        assertTrue(second.errors().contains("line 5 is not booked: a total"), second::errors);
+        run("a", later.replace("-20,,T2", "-22,,T2")).refused(1, "T2 was booked with 20.00");
+        run("a", later.replace("-20,,T2", "-22,,T2"), "--same-id=known").done();
+        assertPosted("a", "59.00");
+    }
+
+    @Test
+    void anIdTwiceInAFileNeedsAnOption() throws IOException {
+        String file = HEADING + "2026-01-03,Inn,-20,,T2\n".repeat(2);
+
+        run("b", file).refused(1, "is in line 2 too");
+        run("b", file, "--same-id=known").done();
+        assertPosted("b", "-20.00");
+        run("b", file, "--same-id=new").done();
+        run("b", file).done();
+        assertPosted("b", "-40.00");
+    }
+
+    @Test
+    void rowNumbersAreNoIds() throws IOException {
+        run("c", HEADING + "2026-01-03,Inn,-20,,1").done();
+        run("c", HEADING + "2026-01-04,Inn,-20,,1").done();
+
+        assertPosted("c", "-40.00");
+    }
+
+    @Test
+    void equalRowsWithDifferentIdsBothCountAndRowsImportedWithoutIdsAreKnown() throws IOException {
+        String heading = "FITID,Date,Amount (EUR)\n";
+        String old = heading
+                + IntStream.range(0, 1_100)
+                        .mapToObj(i -> "F" + i + ",2026-01-03,-1\n")
+                        .collect(Collectors.joining());
+        run("d", old, "--column=id=").done();
+
+        run("d", old).done();
+        run("d", heading + "G1,2026-01-04,-5").done();
+        run("d", heading + "G2,2026-01-04,-5").done();
+        run("d", heading + "G2,2026-01-04,-5").done();
+        assertPosted("d", "-1110.00");
+    }
+
+    @Test
+    void theDemoBooksABankExportAsTheImportDoes() throws IOException {
+        run("e", HEADING + "2026-01-03,Inn,-20,,T2").done();
+
+        VerbRun demo =
+                VerbRun.of("demo", "--target=" + server.client().base(), "--account=e", "--json", directory + "/e");
+        assertEquals(1, demo.done().json().getInteger("known"));
+    }
+
+    private static void assertPosted(String account, String amount) {
+        Await.untilAsserted(() -> server.client().get("/v1/accounts/" + account).has("/posted", amount));
+    }
+
+    private static VerbRun run(String account, String text, String... options) throws IOException {
+        Path file = Files.writeString(directory.resolve(account), text);
+        Stream<String> usual =
+                Stream.of("import", "--target=" + server.client().base(), "--account=" + account, file.toString());
+        return VerbRun.of(Stream.concat(usual, Stream.of(options)).toArray(String[]::new));
+    }
+}
