@@ -44,7 +44,7 @@ class ManualClientIT {
             String first = run(libraries, page, port);
             String second = run(libraries, quickStart, port);
             // then both have paid
-            assertTrue(first.endsWith("rank 1\nalice has 2500 cents"), first);
+            assertTrue(first.endsWith("rank 1\nalice has 25.00"), first);
             assertTrue(second.endsWith("alice has 5000 cents"), second);
             http.get("/v1/accounts/alice").expect(200).has("/posted", "50.00");
         }
@@ -62,7 +62,9 @@ class ManualClientIT {
 
     /** Has Maven find the client and what it needs; nothing is kept outside the directory. */
     private Path libraries(String dependency) throws Exception {
-        Path repository = Packaged.in(directory).maven();
+        String tar = Packaged.in(directory).node().toString();
+        Packaged.run(new ProcessBuilder("tar", "xf", tar, "-C", directory.toString()));
+        Path repository = Path.of(tar.replaceFirst("[.]tar$", ""), "maven");
         Files.writeString(directory.resolve("pom.xml"), """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <modelVersion>4.0.0</modelVersion>

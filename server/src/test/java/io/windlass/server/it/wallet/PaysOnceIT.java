@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.edge.client.Leg;
+import io.windlass.edge.client.Memo;
 import io.windlass.edge.client.StatementPage;
 import io.windlass.edge.client.Windlass;
 import io.windlass.kernel.endpoint.Slots;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -80,6 +82,30 @@ class PaysOnceIT {
                     node.pay(id, "payroll", CUSTOMERS.get(i), 100).reason());
         }
         assertEquals(new BigDecimal("-1.00"), node.balance("payroll").posted());
+    }
+
+    @Test
+    void theClientTakesComputedAmountsAndDescriptions() {
+        BigDecimal fee = new BigDecimal("10.00").multiply(new BigDecimal("0.10"));
+        Leg leg = Leg.transfer("bank", "ann", fee, "USD");
+        node.openAccount("ann", "USD");
+
+        node.transfer("m-1", "bank", "ann", fee, "USD", new Memo("fee", Map.of("order", "7")));
+        node.group("m-2", List.of(leg, leg), new Memo("both"));
+        node.reverse("m-3", "m-1", "bank", fee, new Memo("back"));
+        node.hold("m-4", "ann", "bank", fee, "USD", Duration.ZERO);
+        node.capture("m-5", "m-4", "ann", new Memo("taken"));
+
+        Await.untilAsserted(() -> assertEquals(
+                List.of("fee", "both", "both", "back", "taken"),
+                node.statement("ann").rows().stream()
+                        .skip(1)
+                        .map(StatementPage.Row::description)
+                        .toList()));
+        http.get("/v1/transfers/m-1?from_account=bank").has("/metadata/order", "7");
+        assertEquals(
+                "source-not-found",
+                node.transfer("m-6", "nobody", "ann", fee, "USD").reason());
     }
 
     @Test

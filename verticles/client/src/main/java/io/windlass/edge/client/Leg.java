@@ -14,8 +14,8 @@ public final class Leg {
 
     /** Moves money. */
     public static Leg transfer(String from, String to, BigDecimal amount, String currency) {
-        return new Leg(JsonObject.of(
-                "from_account", from, "to_account", to, "amount", amount.toPlainString(), "currency", currency));
+        return new Leg(
+                JsonObject.of("from_account", from, "to_account", to, "amount", text(amount), "currency", currency));
     }
 
     /** Places a hold; a {@code lifetime} of zero never ends. */
@@ -35,10 +35,7 @@ public final class Leg {
 
     /** Pays an amount from a hold; {@code isFinal} releases the rest. */
     public static Leg capture(String holdId, String from, BigDecimal amount, boolean isFinal) {
-        return new Leg(capture(holdId, from)
-                .fields
-                .put("amount", amount.toPlainString())
-                .put("final", isFinal));
+        return new Leg(capture(holdId, from).fields.put("amount", text(amount)).put("final", isFinal));
     }
 
     /** Releases what is left of a hold. */
@@ -46,8 +43,21 @@ public final class Leg {
         return new Leg(JsonObject.of("op", "void", "hold_id", holdId, "from_account", from));
     }
 
+    /** Returns a copy with a description and metadata of its own. */
+    public Leg with(Memo memo) {
+        return new Leg(memo.addTo(json()));
+    }
+
+    /** Drops the zeros that arithmetic appends, and never rounds. */
+    static String text(BigDecimal amount) {
+        return amount.stripTrailingZeros().toPlainString();
+    }
+
     /** Rounds up, since 0 seconds mean for ever. */
     private static long seconds(Duration lifetime) {
+        if (lifetime.isNegative()) {
+            throw new IllegalArgumentException("the lifetime of a hold is negative: " + lifetime);
+        }
         return lifetime.plusSeconds(1).minusNanos(1).toSeconds();
     }
 

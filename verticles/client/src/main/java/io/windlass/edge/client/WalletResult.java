@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The outcome of a hold, a capture, a void, a group or a reversal. It is never pending.
+ * The outcome of a transfer, a hold, a capture, a void, a group or a reversal. It is never pending.
  *
  * @param reason the code of the refusal, such as {@code insufficient-funds}; empty after a success
  * @param body the answer, as in HTTP

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 public final class Windlass implements AutoCloseable {
     private static final int OPEN_ACCOUNT = 101;
     private static final int READ_BALANCE = 103;
+    private static final int TRANSFER = 112;
     private static final int REVERSE = 118;
     private static final int PLACE_HOLD = 131;
     private static final int CAPTURE = 133;
@@ -37,6 +38,7 @@ public final class Windlass implements AutoCloseable {
     private static final int REPORT_SCORE = 202;
     private static final int READ_TOP = 204;
     private static final int READ_RANK = 205;
+    private static final Memo NO_MEMO = new Memo("");
 
     private final Vertx vertx;
     private final Context loop;
@@ -127,8 +129,20 @@ public final class Windlass implements AutoCloseable {
                 new BigDecimal(balance.getString("available")));
     }
 
+    /** Moves an amount such as 4.50. Repeating the call with the same {@code id} does not move it again. */
+    public WalletResult transfer(String id, String from, String to, BigDecimal amount, String currency) {
+        return transfer(id, from, to, amount, currency, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult transfer(String id, String from, String to, BigDecimal amount, String currency, Memo memo) {
+        return decide(
+                TRANSFER, Leg.transfer(from, to, amount, currency).with(memo).request(id));
+    }
+
     /**
-     * Transfers money. Repeating the call with the same {@code id} does not transfer again.
+     * The packed form of {@link #transfer}, for the highest rates. It looks the accounts up first, and throws
+     * {@link ClientException.Kind#UNKNOWN_NAME} if one is missing.
      *
      * @param id the transfer's id, unique per source account
      * @param amount in the smallest unit of the currency, above 0
@@ -142,20 +156,38 @@ public final class Windlass implements AutoCloseable {
     /** Reserves money for {@code to}; a {@code lifetime} of zero never ends. */
     public WalletResult hold(
             String holdId, String from, String to, BigDecimal amount, String currency, Duration lifetime) {
-        JsonObject request =
-                Leg.hold(holdId, from, to, amount, currency, lifetime).request(holdId);
+        return hold(holdId, from, to, amount, currency, lifetime, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult hold(
+            String holdId, String from, String to, BigDecimal amount, String currency, Duration lifetime, Memo memo) {
+        JsonObject request = Leg.hold(holdId, from, to, amount, currency, lifetime)
+                .with(memo)
+                .request(holdId);
         request.remove("hold_id");
         return decide(PLACE_HOLD, request);
     }
 
     /** Pays all that is left of a hold of {@code from}. */
     public WalletResult capture(String id, String holdId, String from) {
-        return decide(CAPTURE, Leg.capture(holdId, from).request(id));
+        return capture(id, holdId, from, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult capture(String id, String holdId, String from, Memo memo) {
+        return decide(CAPTURE, Leg.capture(holdId, from).with(memo).request(id));
     }
 
     /** Pays an amount from a hold of {@code from}; {@code isFinal} releases the rest. */
     public WalletResult capture(String id, String holdId, String from, BigDecimal amount, boolean isFinal) {
-        return decide(CAPTURE, Leg.capture(holdId, from, amount, isFinal).request(id));
+        return capture(id, holdId, from, amount, isFinal, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult capture(String id, String holdId, String from, BigDecimal amount, boolean isFinal, Memo memo) {
+        return decide(
+                CAPTURE, Leg.capture(holdId, from, amount, isFinal).with(memo).request(id));
     }
 
     /** Releases what is left of a hold of {@code from}. */
@@ -165,13 +197,13 @@ public final class Windlass implements AutoCloseable {
 
     /** Makes 2 to 64 legs, or none. */
     public WalletResult group(String id, List<Leg> legs) {
-        return decide(
-                GROUP,
-                JsonObject.of(
-                        "transaction_id",
-                        id,
-                        "legs",
-                        new JsonArray(legs.stream().map(Leg::json).toList())));
+        return group(id, legs, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult group(String id, List<Leg> legs, Memo memo) {
+        JsonArray all = new JsonArray(legs.stream().map(Leg::json).toList());
+        return decide(GROUP, memo.addTo(JsonObject.of("transaction_id", id, "legs", all)));
     }
 
     /**
@@ -179,17 +211,34 @@ public final class Windlass implements AutoCloseable {
      * has paid.
      */
     public WalletResult reverse(String id, String original, String from) {
-        return decide(REVERSE, reversal(id, original, from));
+        return reverse(id, original, from, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult reverse(String id, String original, String from, Memo memo) {
+        return decide(REVERSE, memo.addTo(reversal(id, original, from)));
     }
 
     /** Gives back an amount of a transfer or a capture. */
     public WalletResult reverse(String id, String original, String from, BigDecimal amount) {
-        return decide(REVERSE, reversal(id, original, from).put("amount", amount.toPlainString()));
+        return reverse(id, original, from, amount, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult reverse(String id, String original, String from, BigDecimal amount, Memo memo) {
+        return decide(REVERSE, memo.addTo(reversal(id, original, from)).put("amount", Leg.text(amount)));
     }
 
     /** Gives back an amount of the leg of a group with the index {@code leg}. */
     public WalletResult reverse(String id, String original, String from, int leg, BigDecimal amount) {
-        return decide(REVERSE, reversal(id, original, from).put("leg", leg).put("amount", amount.toPlainString()));
+        return reverse(id, original, from, leg, amount, NO_MEMO);
+    }
+
+    /** The same with a description and metadata. */
+    public WalletResult reverse(String id, String original, String from, int leg, BigDecimal amount, Memo memo) {
+        return decide(
+                REVERSE,
+                memo.addTo(reversal(id, original, from)).put("leg", leg).put("amount", Leg.text(amount)));
     }
 
     private static JsonObject reversal(String id, String original, String from) {

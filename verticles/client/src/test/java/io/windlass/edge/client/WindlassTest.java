@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.edge.binary.ScriptedNode;
 import io.windlass.edge.client.ClientException.Kind;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -70,5 +71,12 @@ class WindlassTest {
 
             assertThrows(ClientException.class, () -> node.pay(UUID.randomUUID(), "alice", "bob", 1));
         }
+    }
+
+    @Test
+    void aLifetimeThatHasPassedMakesNoEndlessHold() {
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Leg.hold("h", "a", "b", BigDecimal.ONE, "USD", Duration.ofMillis(-300)));
     }
 }
