@@ -2,7 +2,10 @@ package io.windlass.server.it.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Packaged;
 import io.windlass.server.it.harness.Program;
 import io.windlass.server.it.harness.Project;
@@ -19,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients that OpenAPI Generator makes of {@code /openapi.json} compile and can be used. */
 @Tag("release")
@@ -36,7 +41,7 @@ class GeneratedClientIT {
         try (RunningServer node = Launch.on(directory.resolve("data")).startReady()) {
             // when
             Path client = generate(node, "java", "--library=native");
-            List<String> compiler = new ArrayList<>(List.of("-nowarn", "-cp", libraries));
+            List<String> compiler = new ArrayList<>(List.of("-nowarn", "-parameters", "-proc:none", "-cp", libraries));
             compiler.addAll(List.of("-d", directory.resolve("classes").toString()));
             try (Stream<Path> files = Files.walk(client.resolve("src/main/java"))) {
                 files.map(Path::toString).filter(one -> one.endsWith(".java")).forEach(compiler::add);
@@ -47,6 +52,10 @@ class GeneratedClientIT {
             String program = program("Use.java").toString();
             String base = node.client().base().toString();
             assertEquals(PRINTED, jdk("java", List.of("-cp", classes, program, base)));
+            walk(
+                    node,
+                    ShortLived.jdk(
+                            "java", List.of("-cp", classes, program("Walk.java").toString())));
         }
     }
 
@@ -55,20 +64,94 @@ class GeneratedClientIT {
         try (RunningServer node = Launch.on(directory.resolve("data")).startReady()) {
             // when
             generate(node, "typescript-fetch");
-            Path compiler = Files.createDirectory(directory.resolve("compiler"));
-            Packaged.run(new ProcessBuilder(ShortLived.jdk("jar", List.of("xf", SERVER + "/typescript.jar")))
-                    .directory(compiler.toFile()));
-            List<String> options =
-                    new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
-            options.addAll(List.of("--strict", "--target", "es2022", "--module", "commonjs"));
-            options.addAll(List.of("--lib", "es2022,dom,dom.iterable"));
-            options.add(program("use.ts").toString());
-            assertEquals("", run("node", options));
+            compile(program("use.ts"), "commonjs");
             // then
             String program = directory.resolve("use.js").toString();
             String base = node.client().base().toString();
             assertEquals(PRINTED, run("node", List.of(program, base)));
+            walk(node, List.of("node", program("walk.cjs").toString()));
         }
+    }
+
+    @Test
+    void aPythonClientWorksOnEveryRouteOfTheWallet() throws Exception {
+        try (RunningServer node = partitioned()) {
+            generate(node, "python");
+
+            walk(node, List.of("python3", program("walk.py").toString()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"python", "typescript"})
+    void theMarketplaceOfTheManualPaysOnceThroughLostAndPendingAnswers(String language) throws Exception {
+        boolean isPython = language.equals("python");
+        try (RunningServer node = partitioned();
+                FlakyGateway gateway = new FlakyGateway(node.client())) {
+            Path source = Files.writeString(
+                    directory.resolve(isPython ? "market.py" : "market.mts"),
+                    block(language).replace("localhost:8080", gateway.address()));
+            if (!isPython) {
+                compile(source, "nodenext");
+            }
+            for (int round = 0; round < 2; round++) {
+                assertEquals(
+                        block("text"),
+                        run(
+                                isPython ? "python3" : "node",
+                                List.of(source.toString().replace(".mts", ".mjs"))));
+            }
+        }
+    }
+
+    private static String block(String language) throws IOException {
+        return ManualPages.read("marketplace")
+                .split("```" + language + "\n", 2)[1]
+                .split("\n```", 2)[0];
+    }
+
+    private RunningServer partitioned() throws IOException {
+        return Launch.on(directory.resolve("data"))
+                .with("groups.money.partitions=4")
+                .startReady();
+    }
+
+    /** Calls every route of the wallet: as the script says, or else with the examples of its description. */
+    private void walk(RunningServer node, List<String> command) throws Exception {
+        ArrayNode calls = (ArrayNode)
+                new ObjectMapper().readTree(program("wallet-calls.json").toFile());
+        List<String> scripted = calls.findValuesAsText("operation");
+        for (var operation : node.client().get("/openapi.json").json().findParents("operationId")) {
+            String name = operation.get("operationId").asText();
+            if (operation.at("/tags/0").asText().equals("wallet") && !scripted.contains(name)) {
+                var call = calls.addObject().put("operation", name);
+                call.set(
+                        "body",
+                        operation.at("/requestBody/content/application~1json").get("example"));
+                for (var parameter : operation.path("parameters")) {
+                    if (parameter.get("required").asBoolean()) {
+                        call.withObjectProperty("parameters")
+                                .set(parameter.get("name").asText(), parameter.at("/schema/examples/0"));
+                    }
+                }
+            }
+        }
+        List<String> all = new ArrayList<>(command);
+        all.add(node.client().base().toString());
+        all.add(Files.writeString(directory.resolve("calls.json"), calls.toString())
+                .toString());
+        assertEquals("", Packaged.run(new ProcessBuilder(all)));
+        node.client().get("/v1/accounts/alice").has("/posted", "41.50").has("/held", "1.00");
+    }
+
+    private void compile(Path source, String module) throws Exception {
+        Path compiler = Files.createDirectory(directory.resolve("compiler"));
+        Packaged.run(new ProcessBuilder(ShortLived.jdk("jar", List.of("xf", SERVER + "/typescript.jar")))
+                .directory(compiler.toFile()));
+        List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
+        options.addAll(List.of("--strict", "--target", "es2022", "--module", module, "--skipLibCheck"));
+        options.addAll(List.of("--lib", "es2022,dom,dom.iterable", source.toString()));
+        assertEquals("", run("node", options));
     }
 
     /** Makes a client of the node's own description, into the directory of its program. */

@@ -122,7 +122,9 @@ enum RowFormat {
      */
     static Optional<RowFormat> of(HttpServerRequest request, ListedRows.Shape shape) {
         String accept = request.headers().get(HttpHeaders.ACCEPT);
-        String wanted = accept == null ? "" : accept.split("[,;]", 2)[0].strip().toLowerCase(Locale.ROOT);
+        String wanted = accept == null
+                ? ""
+                : accept.replace("*/*,", "").split("[,;]", 2)[0].strip().toLowerCase(Locale.ROOT);
         return wanted.equals(JSON) ? Optional.empty() : named(wanted, shape).or(() -> named(shape.mediaType(), shape));
     }
 

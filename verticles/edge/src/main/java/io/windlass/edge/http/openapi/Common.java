@@ -87,6 +87,7 @@ final class Common {
                 .put("type", "integer")
                 .put("format", "int64")
                 .put("description", "The current version of the account.");
+        members.putObject("leg").put("type", "integer").put("description", "The index of the leg that failed.");
         members.putObject("differs")
                 .put("type", "array")
                 .put("description", "The fields that differ from the first request with this id.")

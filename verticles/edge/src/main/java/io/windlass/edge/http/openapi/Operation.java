@@ -114,17 +114,16 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
             ObjectNode body = operation.putObject("requestBody");
             body.put("required", fields.stream().anyMatch(FieldSchema::isRequired));
             ObjectNode json = body.putObject("content").putObject(JSON);
-            json.set("schema", request(fields));
+            json.set("schema", request(fields, "Request"));
             json.set("example", FieldSchema.example(fields));
         }
     }
 
     /** The schema of a request body; batch items share the schema of the single request. */
-    private ObjectNode request(List<Field<?>> fields) {
+    private ObjectNode request(List<Field<?>> fields, String suffix) {
         String name = Names.operation(endpoint);
         return schemas.reference(
-                name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + "Request",
-                FieldSchema.body(fields));
+                name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + suffix, FieldSchema.body(fields));
     }
 
     private void batch(ObjectNode body, Verb.Batch<?> batch) {
@@ -134,7 +133,8 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         ObjectNode json = content.putObject(JSON);
         ObjectNode schema = json.putObject("schema").put("type", "object");
         ObjectNode list = schema.putObject("properties").putObject(batch.member());
-        list.put("type", "array").set("items", request(fields));
+        // Generators give the suffix Request to the object around the items.
+        list.put("type", "array").set("items", request(fields, "Item"));
         schema.putArray("required").add(batch.member());
         json.putObject("example").putArray(batch.member()).add(FieldSchema.example(fields));
         ObjectNode lines = content.putObject(LINES);
@@ -185,9 +185,13 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
                 : JSON;
         boolean isRows = type.equals(LINES) || type.equals(TEXT);
         if (isRows) {
-            content.putObject(type).putObject("schema").put("type", "string").put("description", ROWS);
+            // Generators take the return type from the first entry, and only some of them ask for JSON.
+            content.putObject("*/*").putObject("schema").put("description", "A page or rows, as Accept selects.");
         }
         ObjectNode json = content.putObject(isRows ? JSON : type);
+        if (isRows) {
+            content.putObject(type).putObject("schema").put("type", "string").put("description", ROWS);
+        }
         if (endpoint.verb() instanceof Verb.Batch<?> batch) {
             Result item = BatchResult.of(batch.item());
             describe(json, Result.of(Result.Member.of("results", Shapes.list(item))));

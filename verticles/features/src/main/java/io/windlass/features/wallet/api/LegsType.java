@@ -142,7 +142,8 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         fields(op).stream().filter(field -> field.missing().isPresent()).forEach(field -> required.add(field.name()));
         return out -> {
             // Generators name a class after the title, and "void" alone is a reserved word.
-            out.text("title", op.word() + "_leg");
+            // TypeScript takes the first class by name whose members are present, and a hold has those of a capture.
+            out.text("title", (op == HoldLeg.Op.HOLD ? "authorization" : op.word()) + "_leg");
             out.text("type", "object");
             out.object("properties", properties -> properties(properties, op));
             out.texts("required", required);
