@@ -90,6 +90,20 @@ groups:
           summary: "The log of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
           description: "No other node could repair it. windlass replay --verify names the file: restore it from a backup."
 
+      - alert: WindlassWebhookBehind
+        expr: max(windlass_webhook_lag_seconds) > 900
+        labels: {severity: ticket}
+        annotations:
+          summary: "A webhook is {{ $value | humanizeDuration }} behind"
+          description: "Its events wait in the log. GET /v1/webhooks/ID/status has its last error."
+
+      - alert: WindlassWebhookLostEvents
+        expr: max(windlass_webhook_lost_events) > max(windlass_webhook_lost_events offset 1h)
+        labels: {severity: ticket}
+        annotations:
+          summary: "A webhook has given up events"
+          description: "GET /v1/webhooks/ID/status counts them. Mend the receiver, then resend or rewind."
+
       - alert: WindlassSamplesDamaged
         expr: windlass_samples_damaged_blocks > 0
         labels: {severity: ticket}

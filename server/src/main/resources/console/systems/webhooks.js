@@ -59,9 +59,13 @@ const resend = (name, delivery) => action({
 /** @type {import('../core/router.js').View} */
 async function detail({ name }) {
   const { document: webhook, headers } = await getToEdit(path(name));
+  const progress = await get(`${path(name)}/status`);
   return html`${heading(html`${name} ${status(webhook)}`, {
     parents: [{ text: 'Webhooks', href: '/console/webhooks' }], actions: changes(name, webhook, headers) })}
-  ${card('Subscription', facts({ URL: id(webhook.url), Events: id(webhook.events.join(', ')) }))}
+  ${card('Subscription', facts({
+    URL: id(webhook.url), Events: id(webhook.events.join(', ')), Position: id(progress.position),
+    Lag: `${progress.lag_seconds} s`, Failed: `${progress.failed}`, Warnings: progress.warnings.join(' ') || 'None',
+  }))}
   ${await list({
     title: 'Deliveries', path: `${path(name)}/deliveries`, member: 'deliveries', parameters: { limit: undefined },
     none: empty('No event has matched yet.'),
@@ -91,9 +95,9 @@ const listing = async () => html`${sectionHeading(webhooks, create())}${await li
 /** @param {Json} webhook */
 async function trouble({ webhook_id: name, disabled }) {
   if (disabled) return [{ text: `The webhook ${name} is disabled`, href: address(name) }];
-  const newest = (await get(`${path(name)}/deliveries`)).deliveries.find((/** @type {Json} */ one) => one.attempts > 0);
-  return newest && newest.status !== 'delivered' && newest.last_result
-    ? [{ text: `The webhook ${name} is failing: ${newest.last_result}`, href: address(name) }] : [];
+  const progress = await get(`${path(name)}/status`);
+  return progress.consecutive_failures > 0
+    ? [{ text: `The webhook ${name} is failing: ${progress.last_error}`, href: address(name) }] : [];
 }
 
 /** @type {import('../core/router.js').Section} */

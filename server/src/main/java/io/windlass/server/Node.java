@@ -103,7 +103,7 @@ final class Node {
                 new OutboundWiring(vertx, service, features, config.access().egress());
         this.access = new NodeAccess(config, out, registry);
         this.metrics = metrics(out);
-        out.open(metrics.outside());
+        out.open(metrics.outside(), registry);
         engines.announce(service, features, metrics.outside());
         this.ports = ports();
     }

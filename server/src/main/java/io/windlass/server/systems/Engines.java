@@ -69,7 +69,7 @@ public final class Engines {
                         .map(wallet -> new WebhookSink(service, hooks, wallet, outside, partition - 1)));
     }
 
-    private static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {
+    static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {
         return features.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.server.systems;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.outbound.EffectRuns;
 import io.windlass.edge.node.outbound.EgressSettings;
@@ -27,8 +28,14 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     }
 
     /** Starts executing the partitions' outbound calls. */
-    public void open(Outside outside) {
-        service.whenHosted(new EffectRuns(vertx.getOrCreateContext(), outside)::serve);
+    public void open(Outside outside, MeterRegistry registry) {
+        EffectRuns effects = new EffectRuns(vertx.getOrCreateContext(), outside);
+        var feeds = Engines.find(features, WebhooksFeature.class)
+                .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
+        service.whenHosted(partition -> {
+            effects.serve(partition);
+            feeds.ifPresent(all -> all.serve(partition));
+        });
     }
 
     /** The alert state, which the node's feature of alerts keeps on the log. */

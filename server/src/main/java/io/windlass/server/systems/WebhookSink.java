@@ -19,10 +19,12 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Announces the business events of one partition of the wallet to the webhooks that subscribe to
- * them. While there is none, the log is not read. Used on the partition's loop.
+ * Announces the business events of one partition of the wallet to the webhooks of format 3, which have no
+ * cursor. While there is none, the log is not read. Used on the partition's loop.
  */
 final class WebhookSink implements EventSink {
+    static final int NUMBER = 3;
+
     /** The announcements in flight, which count against the node's admission control. */
     private static final int WINDOW = 256;
 
@@ -51,7 +53,7 @@ final class WebhookSink implements EventSink {
 
     @Override
     public int number() {
-        return 3;
+        return NUMBER;
     }
 
     @Override
@@ -116,7 +118,6 @@ final class WebhookSink implements EventSink {
         });
     }
 
-    /** An id names the event's time too, since a restored node uses positions again. */
     private static List<Announcement> announcements(List<Told> notices, Subscribers subscribers) {
         List<Announcement> all = new ArrayList<>();
         int row = 0;
@@ -124,12 +125,7 @@ final class WebhookSink implements EventSink {
             Told told = notices.get(i);
             row = i > 0 && notices.get(i - 1).moment().equals(told.moment()) ? row + 1 : 0;
             if (subscribers.want(told.notice().tenant(), told.type())) {
-                String id = "wallet-"
-                        + told.moment().position()
-                        + "."
-                        + row
-                        + "-"
-                        + told.moment().timeNanos();
+                String id = Subscribers.copyId(told.moment(), row);
                 all.add(new Announcement(
                         told.notice().tenant(), id, told.type(), told.notice().data()));
             }

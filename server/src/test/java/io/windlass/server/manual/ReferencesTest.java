@@ -1,5 +1,6 @@
 package io.windlass.server.manual;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.edge.http.pages.ProblemPages;
@@ -7,6 +8,7 @@ import io.windlass.edge.request.ProblemKind;
 import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.webhook.AnnouncedEvents;
 import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
@@ -56,6 +58,16 @@ class ReferencesTest {
                 .append(list(EventTypes.ALL.stream().map(MessageType::name)));
         ManualPages.assertGenerated("events", "in the code.\n", page.toString());
         assertFalse(page.toString().contains("|  |"), "say in events.md when each event is sent");
+    }
+
+    @Test
+    void theStreamKnowsEveryAnnouncedEvent() {
+        assertEquals(
+                Features.all().stream()
+                        .filter(one -> one.businessEvents().isEmpty())
+                        .flatMap(one -> one.webhookEvents().stream())
+                        .toList(),
+                AnnouncedEvents.NAMES);
     }
 
     @Test

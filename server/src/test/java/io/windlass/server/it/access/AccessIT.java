@@ -310,12 +310,20 @@ class AccessIT {
     }
 
     @Test
+    void theEventsOfAnotherSystemNeedItsGrant() {
+        String events = "/v1/events?types=payment.*";
+        node.key(6, "wallet:read").get(events).expect(403);
+        node.key(6, "wallet:read", "payments:read").get(events).expect(200);
+        node.owner().get(events + "&account_id=ann").expect(400);
+    }
+
+    @Test
     void onlyTheOwnerNamesFilesAndOnlyTheNodeItsOwnEvents() throws IOException {
         String job = "{\"file\":\"%s\"}".formatted(directory.resolve("targets.json"));
 
         node.key(2, "operate").put("/v1/scrapes/a", job).expect(403);
         node.owner().put("/v1/scrapes/a", job).expect(200);
-        String manual = Files.readString(Project.root().resolve("server/src/main/resources/manual/webhooks.md"));
+        String manual = Files.readString(Project.root().resolve("server/src/main/resources/manual/events.md"));
         List<String> events = Pattern.compile("`([a-z_]+\\.[a-z_.]+)`")
                 .matcher(manual.lines().filter(line -> line.startsWith("| `")).collect(Collectors.joining()))
                 .results()

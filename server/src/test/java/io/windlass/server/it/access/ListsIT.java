@@ -86,6 +86,7 @@ class ListsIT {
         }
         send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
         send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
+        Await.untilAsserted(() -> http.get("/v1/webhooks/w1/deliveries").has("/deliveries/2/delivery_id", "1"));
     }
 
     @AfterAll

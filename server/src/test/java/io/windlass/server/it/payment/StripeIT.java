@@ -86,12 +86,12 @@ class StripeIT {
         return printed;
     }
 
-    private static String redirect(Client client, String page) {
+    static String redirect(Client client, String page) {
         Got got = Await.until(() -> client.get(page), answer -> answer.status() == 303);
         return got.expect(303).header("Location");
     }
 
-    private static int post(Client client, String event, String signature) throws Exception {
+    static int post(Client client, String event, String signature) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(client.base().resolve("/v1/psp/stripe/webhooks"))
                 .header("Content-Type", "application/json")
                 .header("Stripe-Signature", signature)

@@ -39,6 +39,8 @@ final class StripeStandIn implements AutoCloseable {
     /** The POSTs with another secret key. */
     final List<String> ofPeer = new CopyOnWriteArrayList<>();
 
+    volatile boolean refusesTransfers;
+
     private final Set<String> keys = new HashSet<>();
     private final JsonNode objects;
     private final HttpServer server;
@@ -75,6 +77,8 @@ final class StripeStandIn implements AutoCloseable {
         int status = 200;
         if (!exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer " + KEY)) {
             ofPeer.add(request);
+        } else if (refusesTransfers && path.equals("/v1/transfers")) {
+            status = 400;
         } else if (key != null && keys.add(path)) {
             ofNode.add(request);
             status = 500;

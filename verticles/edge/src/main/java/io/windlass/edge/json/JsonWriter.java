@@ -161,6 +161,11 @@ public final class JsonWriter implements DocumentWriter {
         });
     }
 
+    @Override
+    public void members(String object) {
+        put(() -> json.writeRaw(object.substring(1, object.length() - 1)));
+    }
+
     private void value(Document document) throws IOException {
         json.writeStartObject();
         document.write(this);

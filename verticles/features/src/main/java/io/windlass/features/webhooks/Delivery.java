@@ -1,11 +1,14 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -17,8 +20,27 @@ import java.util.Optional;
  * @param status the state of the delivery
  * @param result a description of the last attempt's result; empty before the first
  * @param retry the attempt count and schedule
+ * @param before the place in the log just before its event; empty in format 3
+ * @param chars the length of the payload, for the index, which sees no texts
+ * @param deliveredBefore the {@link Tally#delivered} of its webhook at its last attempt
+ * @param refusals the failed attempts before each of which the receiver has accepted another message
  */
-record Delivery(Id id, long webhook, News news, Status status, String result, Retry retry) {
+record Delivery(
+        Id id,
+        long webhook,
+        News news,
+        Status status,
+        String result,
+        Retry retry,
+        @Since(4) Optional<Place> before,
+        @Since(4) int chars,
+        @Since(4) long deliveredBefore,
+        @Since(4) int refusals) {
+    /** With the pauses of {@link WebhooksEvent#PLAN}, so many refusals take three days. */
+    static final int REFUSALS_MAX = 30;
+
+    private static final Backoff WHILE_ABSENT = new Backoff(5_000, 600_000);
+
     static final RecordTable<Id, Delivery> ROWS = RecordTable.of("webhook-deliveries", Id.class, Delivery.class);
 
     /** The longest result that is kept. */
@@ -41,7 +63,7 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
     /**
      * The content of a message.
      *
-     * @param message the number of the message, the same for all webhooks
+     * @param message the number of a message of format 3, the same for all webhooks
      * @param timeNanos when it was announced
      * @param data a JSON object
      */
@@ -49,10 +71,14 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
             long message,
             long timeNanos,
             String event,
-            @Property(value = "", max = DataType.CHARS_MAX) String data) {
-        String messageId() {
-            return "msg_" + message;
-        }
+            @Property(value = "", max = DataType.CHARS_MAX) String data) {}
+
+    /** The header {@code webhook-id}. It names the time too, since a restored node uses positions again. */
+    String messageId() {
+        return "msg_"
+                + before.map(at ->
+                                news.timeNanos() + "_" + at.partition() + "_" + (at.sequence() + 1) + "_" + at.rows())
+                        .orElse(Long.toString(news.message()));
     }
 
     /** The state of a delivery. */
@@ -97,7 +123,7 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
     Shown shown() {
         return new Shown(
                 id.deliveryId(),
-                news.messageId(),
+                messageId(),
                 news.event(),
                 status,
                 retry.attempts(),
@@ -112,6 +138,25 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
 
     /** Returns a copy updated after an attempt or a resend. */
     Delivery with(Status newStatus, String newResult, Retry newRetry) {
-        return new Delivery(id, webhook, news, newStatus, newResult, newRetry);
+        return new Delivery(
+                id, webhook, news, newStatus, newResult, newRetry, before, chars, deliveredBefore, refusals);
+    }
+
+    /** Returns a copy after an attempt. Only a receiver that accepts other messages can make this one fail. */
+    Delivery after(WebhooksCommand.NoteRefusal answer, long delivered, long nowNanos) {
+        String words = answer.attempt().result();
+        if (answer.attempt().isDone()) {
+            return with(Status.DELIVERED, words, retry.done());
+        }
+        boolean isRefusal = delivered > deliveredBefore;
+        int count = refusals + (isRefusal ? 1 : 0);
+        if (count >= REFUSALS_MAX) {
+            return with(Status.FAILED, words, retry.done());
+        }
+        int attempts = retry.attempts() + 1;
+        long pause = isRefusal ? WebhooksEvent.PLAN.backoff().nanos(count) : WHILE_ABSENT.nanos(attempts);
+        Retry next = new Retry(attempts, retry.firstNanos(), nowNanos + pause)
+                .notBefore(nowNanos + Duration.ofSeconds(answer.pauseSeconds()).toNanos());
+        return new Delivery(id, webhook, news, status, words, next, before, chars, delivered, count);
     }
 }

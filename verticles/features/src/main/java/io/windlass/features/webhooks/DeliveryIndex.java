@@ -4,8 +4,10 @@ import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -19,20 +21,20 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     private static final int KEPT_MAX = 1_000;
 
     private static final long KEPT_NANOS = 7 * 86_400_000_000_000L;
-    private static final int ENTRY_BYTES = 150;
+    private static final int ENTRY_BYTES = 400;
 
     private final Records<Delivery.Id, Delivery> rows;
     private final Map<Long, Line> lines = new TreeMap<>();
     private int count;
 
-    /** The rows of one webhook: the ids of pending ones by due time, finished ones by id. */
-    private record Line(TreeMap<Place, Long> waiting, TreeMap<Long, Integer> ended) {}
+    /** The rows of one webhook: pending ones without their texts by due time, finished ones by id. */
+    private record Line(TreeMap<Turn, Delivery> waiting, TreeMap<Long, Integer> ended) {}
 
-    private record Place(long nanos, int row) implements Comparable<Place> {
+    private record Turn(long nanos, long id, int row) implements Comparable<Turn> {
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(Turn other) {
             int byTime = Long.compare(nanos, other.nanos);
-            return byTime != 0 ? byTime : Integer.compare(row, other.row);
+            return byTime != 0 ? byTime : Long.compare(id, other.id);
         }
     }
 
@@ -46,7 +48,7 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
         Line line = lines.computeIfAbsent(delivery.webhook(), number -> new Line(new TreeMap<>(), new TreeMap<>()));
         if (delivery.isPending()) {
             line.waiting.put(
-                    new Place(delivery.retry().nextNanos(), row), delivery.id().deliveryId());
+                    new Turn(delivery.retry().nextNanos(), delivery.id().deliveryId(), row), delivery);
         } else {
             line.ended.put(delivery.id().deliveryId(), row);
         }
@@ -57,7 +59,8 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     public void leaves(int row, Delivery delivery) {
         Line line = lines.get(delivery.webhook());
         if (delivery.isPending()) {
-            line.waiting.remove(new Place(delivery.retry().nextNanos(), row));
+            line.waiting.remove(
+                    new Turn(delivery.retry().nextNanos(), delivery.id().deliveryId(), row));
         } else {
             line.ended.remove(delivery.id().deliveryId());
         }
@@ -76,8 +79,8 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     List<Delivery> due(Deadlines deadlines) {
         return lines.values().stream()
                 .flatMap(line -> line.waiting.keySet().stream().limit(AT_ONCE))
-                .filter(place -> deadlines.isDue(place.nanos))
-                .map(place -> rows.at(place.row))
+                .filter(turn -> deadlines.isDue(turn.nanos))
+                .map(turn -> rows.at(turn.row))
                 .toList();
     }
 
@@ -87,7 +90,7 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
         for (Line line : lines.values()) {
             if (!line.ended.isEmpty()) {
                 Delivery oldest = rows.at(line.ended.firstEntry().getValue());
-                boolean isOld = deadlines.isDue(oldest.news().timeNanos() + KEPT_NANOS + 1);
+                boolean isOld = deadlines.isDue(oldest.retry().firstNanos() + KEPT_NANOS + 1);
                 int tooMany = line.ended.size() - KEPT_MAX;
                 line.ended.values().stream()
                         .limit(Math.max(isOld ? 1 : 0, tooMany))
@@ -102,10 +105,20 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     List<Delivery> newest(long webhook, long before, int limit) {
         Line line = lines.getOrDefault(webhook, new Line(new TreeMap<>(), new TreeMap<>()));
         TreeMap<Long, Integer> all = new TreeMap<>(line.ended);
-        line.waiting.forEach((place, id) -> all.put(id, place.row));
+        line.waiting.forEach((turn, one) -> all.put(one.id().deliveryId(), turn.row));
         return all.headMap(before, false).descendingMap().values().stream()
                 .limit(limit)
                 .map(rows::at)
                 .toList();
+    }
+
+    /** The pending deliveries of a webhook, whose texts are empty. */
+    Collection<Delivery> pending(long webhook) {
+        return lines.containsKey(webhook) ? lines.get(webhook).waiting.values() : List.of();
+    }
+
+    /** The time of the oldest event that is pending for a webhook. */
+    Optional<Long> oldestNanos(long webhook) {
+        return pending(webhook).stream().map(one -> one.news().timeNanos()).min(Long::compare);
     }
 }

@@ -17,10 +17,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Asks which webhooks subscribe to some events, so that a sender with many of them can leave out
- * the rest. Used for one question.
+ * Asks which webhooks without a cursor subscribe to some events. Only format 3 has such webhooks. Used for one
+ * question.
  */
 public final class Subscribers {
+    static final String COPY = "wallet-";
+
     private final List<String> events;
     private final Map<Integer, Set<String>> wanted = new HashMap<>();
     private long sinceNanos = Long.MAX_VALUE;
@@ -48,7 +50,8 @@ public final class Subscribers {
             Map<Integer, Set<String>> wanted = new HashMap<>();
             List<Long> created = new ArrayList<>();
             committed.webhooks.forEach(webhook -> events.stream()
-                    .filter(webhook.wish()::wants)
+                    .filter(event -> webhook.wish().wants(event)
+                            && !committed.cursor(webhook.id()).hasStarted())
                     .forEach(event -> {
                         wanted.computeIfAbsent(webhook.id().tenant(), any -> new HashSet<>())
                                 .add(event);
@@ -73,5 +76,10 @@ public final class Subscribers {
     /** When the oldest of the subscribing webhooks was created, in nanoseconds since 1970. */
     public long sinceNanos() {
         return sinceNanos;
+    }
+
+    /** The message id of a wallet event. It names the time too, since a restored node uses positions again. */
+    public static String copyId(Moment moment, int row) {
+        return COPY + moment.position() + "." + row + "-" + moment.timeNanos();
     }
 }

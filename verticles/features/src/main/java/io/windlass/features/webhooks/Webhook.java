@@ -53,7 +53,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             return events.stream().anyMatch(one -> isMatch(one, event));
         }
 
-        private static boolean isMatch(String wanted, String event) {
+        static boolean isMatch(String wanted, String event) {
             return wanted.endsWith("*")
                     ? event.startsWith(wanted.substring(0, wanted.length() - 1))
                     : event.equals(wanted);
@@ -74,15 +74,15 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                             + " only when the webhook is created.",
                     example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
                     omitted = true)
-            Optional<String> secret)
+            Optional<String> secret,
+
+            @Property(value = "The event types that look misspelt.", example = "did you mean hold.placed?")
+            List<String> warnings)
             implements RecordDocument {}
 
-    Shown shown() {
-        return new Shown(id, wish.masked(), Optional.empty());
-    }
-
-    Shown shownWithSecret() {
-        return new Shown(id, wish.masked(), Optional.of(secret));
+    Shown shown(Webhooks state, boolean hasSecret) {
+        return new Shown(
+                id, wish.masked(), hasSecret ? Optional.of(secret) : Optional.empty(), state.own.warnings(wish));
     }
 
     /** The names of a tenant's webhooks, in the order in which they were added. */
@@ -105,8 +105,9 @@ record Webhook(Id id, Wish wish, long number, String secret) {
         }
     }
 
-    /** The signed request that delivers {@code news} at this time. */
-    HttpCall request(Delivery.News news, Standing standing, long nowNanos) {
+    /** The signed request that makes an attempt at this time. */
+    HttpCall request(Delivery delivery, Standing standing, long nowNanos) {
+        Delivery.News news = delivery.news();
         String body = "{\"type\":"
                 + JsonText.quoted(news.event())
                 + ",\"timestamp\":\""
@@ -118,7 +119,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
                 id.tenant(),
                 wish.url(),
                 standing.secrets(secret, nowNanos),
-                news.messageId(),
+                delivery.messageId(),
                 nowNanos / 1_000_000_000,
                 body);
     }

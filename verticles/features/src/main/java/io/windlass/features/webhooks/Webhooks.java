@@ -4,6 +4,7 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
@@ -12,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The webhooks of one partition with their deliveries. */
-final class Webhooks {
+public final class Webhooks {
     static final RowType<DecidedId> IDS = DecidedId.rows("webhook-messages");
 
-    static final List<RowType<?>> TABLES =
-            List.of(Webhook.ROWS, Webhook.Book.ROWS, Delivery.ROWS, Line.ROWS, IDS, Standing.ROWS);
+    static final List<RowType<?>> TABLES = List.of(
+            Webhook.ROWS, Webhook.Book.ROWS, Delivery.ROWS, Line.ROWS, IDS, Standing.ROWS, Cursor.ROWS, Tally.ROWS);
 
-    /** The maximum number of pending deliveries per webhook; further messages are dropped. */
+    /** The maximum number of pending deliveries per webhook in format 3; further messages are dropped. */
     static final int WAITING_MAX = 10_000;
 
     final Records<Webhook.Id, Webhook> webhooks;
@@ -26,8 +27,12 @@ final class Webhooks {
     final Records<Delivery.Id, Delivery> deliveries;
     final Records<Webhook.Id, Line> lines;
     final Records<Webhook.Id, Standing> standings;
+    final Records<Webhook.Id, Cursor> cursors;
+    final Records<Webhook.Id, Tally> tallies;
+    final OwnEvents own;
     final DecidedIds ids;
     final DeliveryIndex index;
+    private final SortedRecords<Webhook> byNumber;
 
     /**
      * A webhook's delivery counters. The row outlives the webhook, so ids are never reused.
@@ -39,8 +44,12 @@ final class Webhooks {
         static final RecordTable<Webhook.Id, Line> ROWS = RecordTable.of("webhook-lines", Webhook.Id.class, Line.class);
     }
 
-    Webhooks(TableSource source) {
+    Webhooks(TableSource source, OwnEvents own) {
+        this.own = own;
+        this.cursors = Cursor.ROWS.in(source);
+        this.tallies = Tally.ROWS.in(source);
         this.webhooks = Webhook.ROWS.in(source);
+        this.byNumber = webhooks.sortedBy(Webhook::number);
         this.books = Webhook.Book.ROWS.in(source);
         this.deliveries = Delivery.ROWS.in(source);
         this.lines = Line.ROWS.in(source);
@@ -68,11 +77,21 @@ final class Webhooks {
         return standings.find(webhook).orElseGet(() -> new Standing(webhook, false, "", 0));
     }
 
-    /** Queues a delivery of a message to each webhook that wants it. */
+    Cursor cursor(Webhook.Id webhook) {
+        return cursors.find(webhook).orElseGet(() -> new Cursor(webhook, 0, false, 0, List.of(), List.of()));
+    }
+
+    Tally tally(Webhook.Id webhook) {
+        return tallies.find(webhook).orElseGet(() -> new Tally(webhook, 0, 0, 0, ""));
+    }
+
+    /** Records a message. Webhooks without a cursor get their delivery at once. */
     void announce(WebhooksCommand.Announce message, long number, Moment moment) {
         ids.add(message, moment);
         Delivery.News news = new Delivery.News(number, moment.timeNanos(), message.event(), message.data());
-        wanting(message.tenant(), message.event()).forEach(webhook -> add(webhook, news));
+        wanting(message.tenant(), message.event()).stream()
+                .filter(webhook -> !cursor(webhook.id()).hasStarted())
+                .forEach(webhook -> add(webhook, news, Optional.empty(), moment));
     }
 
     /** The webhook of a delivery, unless it was removed. */
@@ -81,7 +100,7 @@ final class Webhooks {
     }
 
     /** Queues a delivery of {@code news} to {@code webhook}. */
-    void add(Webhook webhook, Delivery.News news) {
+    void add(Webhook webhook, Delivery.News news, Optional<Place> before, Moment moment) {
         Line line = line(webhook.id());
         long number = line.last() + 1;
         lines.put(new Line(line.webhook(), number, line.waiting()));
@@ -91,7 +110,11 @@ final class Webhooks {
                 news,
                 Delivery.Status.PENDING,
                 "",
-                Retry.now(news.timeNanos())));
+                Retry.now(moment.timeNanos()),
+                before,
+                before.isPresent() ? news.data().length() : 0,
+                tally(webhook.id()).delivered(),
+                0));
     }
 
     /** Stores a delivery and updates its webhook's pending count. */
@@ -114,5 +137,14 @@ final class Webhooks {
     private void count(Delivery delivery, int change) {
         Line line = line(delivery.id().webhook());
         lines.put(new Line(line.webhook(), line.last(), line.waiting() + change));
+    }
+
+    boolean isPaused(Webhook.Id webhook) {
+        return standing(webhook).isDisabled() && cursor(webhook).hasStarted();
+    }
+
+    /** The committed webhooks of all tenants. */
+    List<Webhook> all() {
+        return byNumber.between(0, Long.MAX_VALUE, Integer.MAX_VALUE);
     }
 }

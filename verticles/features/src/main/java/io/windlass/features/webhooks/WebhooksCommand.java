@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
@@ -14,10 +15,12 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,11 +45,15 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             if (before.isPresent()
                     && before.get().wish().equals(wish)
                     && !state.standing(webhook).isDisabled()) {
-                return Outcome.answered(Answer.done(before.get().shown()));
+                return Outcome.answered(Answer.done(before.get().shown(state, false)));
             }
-            return before.isEmpty() && state.book(webhook.tenant()).webhookIds().size() >= Webhook.Book.COUNT_MAX
+            if (before.isPresent()) {
+                return Outcome.logged(new WebhooksEvent.WebhookPut(this, false));
+            }
+            return state.book(webhook.tenant()).webhookIds().size() >= Webhook.Book.COUNT_MAX
                     ? Outcome.refused(WebhooksRejection.TOO_MANY_WEBHOOKS)
-                    : Outcome.logged(new WebhooksEvent.WebhookPut(this, before.isEmpty()));
+                    : Outcome.preferring(
+                            new WebhooksEvent.WebhookAdded(this), new WebhooksEvent.WebhookPut(this, true));
         }
     }
 
@@ -104,6 +111,14 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                     : Read.good(this);
         }
 
+        /** Its business event. Readers find an event of the wallet in its own place, so a copy has none. */
+        List<BusinessEvent> facts(Webhooks state) {
+            return state.own.isDerived(event) && messageId.words().startsWith(Subscribers.COPY)
+                    ? List.of()
+                    : List.of(new BusinessEvent(
+                            event, tenant, List.of(event.split("\\.", 2)[0]), out -> out.members(data)));
+        }
+
         @Override
         public CommandId id() {
             return messageId;
@@ -141,7 +156,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                     .find(delivery)
                     .filter(one -> one.isPending() && one.retry().attempts() == attempt)
                     .isPresent();
-            return isNews ? Outcome.logged(new WebhooksEvent.Attempted(this)) : Outcome.answered(Answer.done());
+            return isNews
+                    ? Outcome.preferring(
+                            new WebhooksEvent.DeliveryAttempted(new NoteRefusal(this, false, 0)),
+                            new WebhooksEvent.Attempted(this))
+                    : Outcome.answered(Answer.done());
         }
     }
 
@@ -195,7 +214,8 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             Outcome<Webhooks> plain = attempt.decide(state, moment);
             return plain instanceof Outcome.Logged<Webhooks>
-                    ? Outcome.logged(new WebhooksEvent.AttemptRefused(this))
+                    ? Outcome.preferring(
+                            new WebhooksEvent.DeliveryAttempted(this), new WebhooksEvent.AttemptRefused(this))
                     : plain;
         }
     }
@@ -212,6 +232,77 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             return state.webhooks.contains(webhook)
                     ? Outcome.logged(new WebhooksEvent.SecretRotated(this))
                     : Outcome.refused(WebhooksRejection.WEBHOOK_NOT_FOUND);
+        }
+    }
+
+    /**
+     * Moves a cursor in one partition, and makes deliveries of the events that it passes. Sent by that partition's
+     * leader, perhaps more than once.
+     *
+     * @param number that of the webhook, since a new one may have its name
+     * @param version that of the cursor when it was read
+     * @param from its place then; empty if it had none in this partition
+     * @param expired the events on the way that retention has deleted
+     */
+    @Message(value = 0x0A0C, format = 4)
+    record MoveCursor(
+            Webhook.Id webhook,
+            long number,
+            long version,
+            int partitions,
+            Optional<Place> from,
+            Place to,
+            Moment end,
+            long expired,
+            List<LogMessage> messages)
+            implements WebhooksCommand {
+        @Override
+        public long touch(Webhooks state) {
+            return messages.stream()
+                    .mapToLong(one -> one.copy(webhook.tenant()).touch(state))
+                    .sum();
+        }
+
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            Cursor cursor = state.cursor(webhook);
+            if (state.webhooks
+                            .find(webhook)
+                            .filter(one -> one.number() == number)
+                            .isEmpty()
+                    || cursor.version() != version
+                    || !cursor.place(to.partition()).equals(from)) {
+                return Outcome.answered(Answer.done());
+            }
+            List<LogMessage> fresh = messages.stream()
+                    .filter(one -> !cursor.isAdopted() || announcedAt(one, state, moment) > version)
+                    .toList();
+            return Outcome.logged(new WebhooksEvent.CursorMoved(
+                    new MoveCursor(webhook, number, version, partitions, from, to, end, expired, fresh)));
+        }
+
+        /** The sequence of a message's announcement; the greatest possible if it has none. */
+        private long announcedAt(LogMessage message, Webhooks state, Moment moment) {
+            if (!state.own.isDerived(message.event())) {
+                return message.before().sequence() + 1;
+            }
+            return message.copy(webhook.tenant()).decide(state, moment) instanceof Outcome.Recalled<Webhooks> first
+                    ? first.sequence()
+                    : Long.MAX_VALUE;
+        }
+    }
+
+    /** Moves a cursor back in each partition where it has passed the given place. */
+    @Message(value = 0x0A10, format = 4)
+    record RewindCursor(Webhook.Id webhook, List<Place> places) implements WebhooksCommand {
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            if (!state.webhooks.contains(webhook)) {
+                return Outcome.refused(WebhooksRejection.WEBHOOK_NOT_FOUND);
+            }
+            return state.cursor(webhook).hasStarted()
+                    ? Outcome.logged(new WebhooksEvent.CursorRewound(this))
+                    : Outcome.answered(FormatFeature.TOO_NEW);
         }
     }
 }

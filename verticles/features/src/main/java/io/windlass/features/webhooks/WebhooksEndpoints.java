@@ -12,6 +12,7 @@ import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.Set;
 
@@ -54,6 +55,14 @@ final class WebhooksEndpoints {
                                 WebhooksCommand.Announce.class,
                                 WebhooksEvent.Receipt.class,
                                 (message, request) -> message.by(request.principal(), reserved)),
+                get(1_012, WEBHOOK + "/status", READ, "Shows the position, lag and failures of a webhook")
+                        .asks(WebhooksQuestion.ShowProgress.class, WebhooksQuestion.Progress.class),
+                post(1_016, WEBHOOK + "/rewind", OPERATE, "Sends the events after a position or time again")
+                        .runs(
+                                Rewind.class,
+                                RecordEndpoint.result(Rewind.Rewound.class),
+                                Success.DONE,
+                                (rewind, request) -> rewind.plan()),
                 post(1_008, WEBHOOK + "/secret", OPERATE, "Rotates the signing secret of a webhook")
                         .submits(
                                 NewSecret.class,

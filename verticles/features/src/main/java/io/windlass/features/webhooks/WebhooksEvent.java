@@ -8,12 +8,16 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Moment;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The events of webhooks. Numbers 0x0A81 to 0x0AFF, never reused. */
 sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
-    /** Retries for three days, backing off from 5 seconds to four hours. */
+    /** Format 3 retries for three days, backing off from 5 seconds to four hours. */
     Retry.Plan PLAN = new Retry.Plan(new Backoff(5_000, 14_400_000), 1_000, 3 * 86_400_000_000_000L);
 
     /**
@@ -38,8 +42,8 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         @Override
         public Answer answer(Webhooks state, Moment moment) {
             return isNew
-                    ? Answer.created(made(moment).shownWithSecret())
-                    : Answer.done(made(moment).shown());
+                    ? Answer.created(made(moment).shown(state, true))
+                    : Answer.done(made(moment).shown(state, false));
         }
 
         private Webhook made(Moment moment) {
@@ -54,6 +58,8 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Webhook.Id id = cause.webhook();
             state.webhooks.remove(id);
+            state.cursors.removeIfPresent(id);
+            state.tallies.removeIfPresent(id);
             if (state.standings.contains(id)) {
                 state.standings.remove(id);
             }
@@ -74,6 +80,11 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     @Message(value = 0x0A83, format = 2)
     record Announced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
         @Override
+        public List<BusinessEvent> businessEvents(Webhooks state, Moment moment) {
+            return cause.facts(state);
+        }
+
+        @Override
         public void evolve(Webhooks state, Moment moment) {
             state.announce(cause, moment.sequence(), moment);
         }
@@ -85,11 +96,16 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /**
-     * An event was announced, creating a delivery for each subscribed webhook. The number of its
+     * An event was announced. The number of its
      * message grows with the time, because a restored backup uses sequences a second time.
      */
     @Message(value = 0x0A87, format = 3)
     record MessageAnnounced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
+        @Override
+        public List<BusinessEvent> businessEvents(Webhooks state, Moment moment) {
+            return cause.facts(state);
+        }
+
         @Override
         public void evolve(Webhooks state, Moment moment) {
             state.announce(cause, moment.timeNanos() + moment.sequence(), moment);
@@ -191,6 +207,10 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             int attempts = before.retry().attempts() + (isUnderWay ? 1 : 0);
             Retry now = new Retry(attempts, moment.timeNanos(), moment.timeNanos());
             state.put(before.with(Status.PENDING, before.result(), now));
+            Webhook.Id id = before.id().webhook();
+            if (state.cursor(id).hasStarted()) {
+                state.standings.put(state.standing(id).with(false));
+            }
         }
 
         @Override
@@ -211,4 +231,77 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     /** The response to a resend. */
     record Again(
             Delivery.Id delivery, @Property("Its state.") Status status) implements RecordDocument {}
+
+    /** Counts none: clients choose the names of announcements, so they cannot be labels. */
+    @Override
+    default void countBusinessEvents(Webhooks state, Moment moment, Consumer<String> counter) {}
+
+    /** A webhook was created with a cursor. The other partitions find their places by the time of this event. */
+    @Message(value = 0x0A8C, format = 4)
+    record WebhookAdded(WebhooksCommand.PutWebhook cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            new WebhookPut(cause, true).evolve(state, moment);
+            state.cursors.put(state.cursor(cause.webhook())
+                    .at(new Place(moment.partition(), moment.sequence(), 0))
+                    .started(moment, false));
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return new WebhookPut(cause, true).answer(state, moment);
+        }
+    }
+
+    /** A cursor has moved. That of a webhook of format 3 starts once it has a place in every partition. */
+    @Message(value = 0x0A90, format = 4)
+    record CursorMoved(WebhooksCommand.MoveCursor cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            Cursor cursor = state.cursor(cause.webhook()).after(cause);
+            boolean starts = !cursor.hasStarted() && cursor.places().size() == cause.partitions();
+            state.cursors.put(starts ? cursor.started(moment, true) : cursor);
+            Webhook webhook = state.webhooks.find(cause.webhook()).orElseThrow();
+            for (LogMessage one : cause.messages()) {
+                state.add(
+                        webhook,
+                        new Delivery.News(0, one.timeNanos(), one.event(), one.data()),
+                        Optional.of(one.before()),
+                        moment);
+            }
+        }
+    }
+
+    /** A cursor went back. */
+    @Message(value = 0x0A94, format = 4)
+    record CursorRewound(WebhooksCommand.RewindCursor cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            state.cursors.put(
+                    state.cursor(cause.webhook()).backTo(cause.places()).started(moment, false));
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return Answer.done(new Rewind.Rewound(cause.webhook(), Place.cut(cause.places())));
+        }
+    }
+
+    /** An attempt has ended, with any result. */
+    @Message(value = 0x0A98, format = 4)
+    record DeliveryAttempted(WebhooksCommand.NoteRefusal cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            Delivery before = state.deliveries.find(cause.attempt().delivery()).orElseThrow();
+            Tally tally = state.tally(before.id().webhook());
+            Delivery after = before.after(cause, tally.delivered(), moment.timeNanos());
+            state.put(after);
+            if (state.webhookOf(before).isPresent()) {
+                state.tallies.put(tally.after(after));
+                if (cause.isGone()) {
+                    state.standings.put(state.standing(tally.webhook()).with(true));
+                }
+            }
+        }
+    }
 }

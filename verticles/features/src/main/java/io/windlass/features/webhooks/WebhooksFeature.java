@@ -19,6 +19,8 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Webhooks and their deliveries. */
@@ -59,7 +61,7 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     @Override
     public Webhooks state(TableSource source) {
-        return new Webhooks(source);
+        return new Webhooks(source, new OwnEvents(reserved));
     }
 
     @Override
@@ -99,9 +101,16 @@ public final class WebhooksFeature implements Feature<Webhooks> {
                 .toList();
     }
 
+    /** Failing webhooks come last, since the requests in flight are limited. A disabled cursor waits. */
     @Override
     public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
         return committed.index.due(deadlines).stream()
+                .filter(one -> !committed.isPaused(one.id().webhook()))
+                .collect(Collectors.groupingBy(
+                        one -> committed.tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(List::stream)
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
                         .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();

@@ -9,6 +9,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,4 +104,68 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     record Newest(
             @Property("The newest first.") List<Delivery.Shown> deliveries,
             @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
+
+    /** Asks how far a webhook is. */
+    record ShowProgress(Webhook.Id webhook) implements WebhooksQuestion {
+        @Override
+        public Finding<Webhooks> ask(Webhooks committed, Moment now) {
+            return Finding.found(
+                    committed.webhooks.find(webhook).map(one -> progress(one, committed, now)),
+                    WebhooksRejection.WEBHOOK_NOT_FOUND);
+        }
+
+        private Progress progress(Webhook found, Webhooks state, Moment now) {
+            var pending = state.index.pending(found.number());
+            Cursor cursor = state.cursor(webhook)
+                    .backTo(pending.stream()
+                            .flatMap(one -> one.before().stream())
+                            .toList());
+            long lagNanos =
+                    now.timeNanos() - state.index.oldestNanos(found.number()).orElse(now.timeNanos());
+            Tally tally = state.tally(webhook);
+            return new Progress(
+                    webhook,
+                    Place.cut(cursor.places()),
+                    Duration.ofNanos(Math.max(0, lagNanos)).toSeconds(),
+                    pending.size(),
+                    tally.delivered(),
+                    tally.failed(),
+                    tally.failures(),
+                    Optional.of(tally.lastError()).filter(error -> !error.isEmpty()),
+                    cursor.expired(),
+                    state.own.warnings(found.wish()));
+        }
+    }
+
+    /** The answer to {@link ShowProgress}. */
+    record Progress(
+            Webhook.Id webhook,
+
+            @Property(value = "The cut up to which no event is outstanding.", example = "1:18")
+            String position,
+
+            @Property(value = "The time from the oldest pending event to the end of the log.", example = "0")
+            long lagSeconds,
+
+            @Property(value = "The pending deliveries; more events may wait in the log.", example = "0")
+            int pending,
+
+            @Property(value = "The messages that the receiver has accepted.", example = "7")
+            long delivered,
+
+            @Property(value = "The messages that it kept refusing while it accepted others.", example = "0")
+            long failed,
+
+            @Property(value = "The failed attempts since the last success.", example = "0")
+            long consecutiveFailures,
+
+            @Property(value = "The result of the last failed attempt.", example = "status 500")
+            Optional<String> lastError,
+
+            @Property(value = "The log events that retention deleted before they were read.", example = "0")
+            long expired,
+
+            @Property(value = "The event types that look misspelt.", example = "did you mean hold.placed?")
+            List<String> warnings)
+            implements RecordDocument {}
 }

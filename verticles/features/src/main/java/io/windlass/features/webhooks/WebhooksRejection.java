@@ -1,6 +1,7 @@
 package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
 
 /** Reasons to refuse, in order of precedence. */
 enum WebhooksRejection implements Rejection {

@@ -59,6 +59,56 @@ class PartitionParityProperties {
         }
     }
 
+    @Seeds(20)
+    void publicEventsAloneGiveEveryBalance(long seed) {
+        Random random = new Random(seed);
+        for (int partitions : List.of(1, 4)) {
+            PartitionedWallet wallet = new PartitionedWallet(partitions).funded();
+            wallet.open("fees", "system");
+            List<Call> calls = new ArrayList<>();
+            for (int step = 1; step <= 2 * STEPS; step++) {
+                calls.add(next(random, calls));
+                outcome(wallet, calls.get(step - 1));
+                if (step % 40 == 0) {
+                    wallet.answer(
+                            "POST /v1/accounts/{account_id}/limit",
+                            Map.of("account_id", in(1 + random.nextInt(4)), "overdraft_limit", step + ".00"));
+                    checkMirror(wallet);
+                }
+            }
+        }
+    }
+
+    private static void checkMirror(PartitionedWallet wallet) {
+        List<Map<?, ?>> events =
+                all(wallet, "GET /v1/events", "events", Map.of("types", "transfer.*,hold.*,account.*"));
+        for (String account : ACCOUNTS) {
+            BigDecimal posted = new BigDecimal("0.00");
+            BigDecimal limit = BigDecimal.ZERO;
+            Map<Object, BigDecimal> holds = new HashMap<>();
+            for (Map<?, ?> event : events) {
+                Map<?, ?> data = (Map<?, ?>) event.get("data");
+                String type = (String) event.get("type");
+                boolean pays = account.equals(data.get("from_account"));
+                if (account.equals(data.get("account_id"))) {
+                    limit = money(data, "overdraft_limit");
+                } else if (type.equals("transfer.succeeded") && pays) {
+                    posted = posted.subtract(money(data, "amount"));
+                    holds.computeIfPresent(data.get("hold_id"), (id, rest) -> rest.subtract(money(data, "amount")));
+                } else if (type.equals("transfer.succeeded") && account.equals(data.get("to_account"))) {
+                    posted = posted.add(money(data, "amount"));
+                } else if (type.startsWith("hold.") && pays) {
+                    holds.put(data.get("hold_id"), money(data, "remaining"));
+                }
+            }
+            BigDecimal held = holds.values().stream().reduce(new BigDecimal("0.00"), BigDecimal::add);
+            String shown = wallet.read(account, "/balance");
+            has(shown, "'posted':'" + posted + "'");
+            has(shown, "'held':'" + held + "'");
+            has(shown, "'available':'" + posted.subtract(held).add(limit) + "'");
+        }
+    }
+
     private static Call next(Random random, List<Call> earlier) {
         int dice = random.nextInt(100);
         Map<String, Object> old =

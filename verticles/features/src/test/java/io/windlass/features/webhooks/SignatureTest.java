@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SignatureTest {
@@ -30,7 +32,17 @@ class SignatureTest {
     void eachAttemptIsSignedForItsTime() {
         Webhook webhook =
                 new Webhook(new Webhook.Id(0, "w1"), new Webhook.Wish("http://127.0.0.1/", List.of("a")), 1, SECRET);
-        Delivery.News news = new Delivery.News(7, 0, "a", "{\"x\":1}");
+        Delivery news = new Delivery(
+                new Delivery.Id(0, "w1", 1),
+                1,
+                new Delivery.News(7, 0, "a", "{\"x\":1}"),
+                Delivery.Status.PENDING,
+                "",
+                Retry.now(0),
+                Optional.empty(),
+                0,
+                0,
+                0);
         HttpCall first = webhook.request(news, new Standing(webhook.id(), false, "", 0), 5_000_000_000L);
         HttpCall second = webhook.request(news, new Standing(webhook.id(), false, "", 0), 6_000_000_000L);
         assertEquals(

@@ -33,9 +33,19 @@ class WebhooksContractTest {
 
     @Test
     void aRunMeetsAllThereIs() {
-        // The first is logged during an upgrade; WebhooksTest has the second.
-        Set<String> elsewhere = Set.of("Announced", "AttemptRefused");
+        // Deliveries need a feed or format 3: see CursorsTest and WebhooksTest.
+        Set<String> elsewhere = Set.of(
+                "Announced",
+                "Attempted",
+                "AttemptRefused",
+                "CursorMoved",
+                "DeliveryAttempted",
+                "Resent",
+                "DeliveryForgotten");
         assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, elsewhere::contains));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 30, 2_000));
+        assertEquals(
+                Set.of(),
+                FeatureContract.answersNotMet(
+                        feature, 30, 2_000, name -> name.contains("/deliveries") || name.contains("last_error")));
     }
 }

@@ -14,10 +14,7 @@ import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.contract.CalledFeature;
-import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Deadlines;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import java.time.Duration;
 import java.util.HashSet;
@@ -33,6 +30,7 @@ class WebhooksTest {
 
     private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of());
     private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
+    private final WebhookFeed feed = new WebhookFeed(0);
     private long now = 1_800_000_000_000_000_000L;
 
     private String put(String id, String... events) {
@@ -47,7 +45,7 @@ class WebhooksTest {
     }
 
     private String announce(String message, String event) {
-        return called.call(
+        String answer = called.call(
                 "POST /v1/webhooks/announcements",
                 "message_id",
                 message,
@@ -55,6 +53,8 @@ class WebhooksTest {
                 event,
                 "data",
                 Map.of("id", message));
+        CursorsTest.feed(feed, List.of(called.live()), 0);
+        return answer;
     }
 
     private String deliveries(String id) {
@@ -105,7 +105,7 @@ class WebhooksTest {
     }
 
     @Test
-    void messagesAreSentAgainForThreeDays() {
+    void format3SendsMessagesAgainForThreeDays() {
         Retry retry = Retry.now(0);
         long last = 0;
         while (!retry.isOver()) {
@@ -202,12 +202,13 @@ class WebhooksTest {
 
         send(Duration.ofSeconds(1), CallResult.of(410, JsonMembers.NONE));
 
-        assertTrue(deliveries("w1").contains("\"status\":\"failed\""), deliveries("w1"));
+        assertTrue(deliveries("w1").contains("\"status\":\"pending\""), deliveries("w1"));
         assertTrue(called.call("GET /v1/webhooks").contains("\"disabled\":true"));
         assertTrue(announce("m2", "a").endsWith("\"webhooks\":0}"));
         assertEquals(List.of(), send(Duration.ofDays(1), OK));
         put("w1", "a");
         assertTrue(announce("m3", "a").endsWith("\"webhooks\":1}"));
+        assertEquals(3, send(Duration.ZERO, OK).size());
     }
 
     @Test
@@ -218,6 +219,7 @@ class WebhooksTest {
                 "PUT /v1/webhooks/{webhook_id}", "webhook_id", "w", "url", "http://a/", "events", List.of("a")));
         String young = secret(node.call("POST /v1/webhooks/{webhook_id}/secret", "webhook_id", "w"));
         node.call("POST /v1/webhooks/announcements", "message_id", "m", "event", "a", "data", Map.of());
+        CursorsTest.feed(feed, List.of(node.live()), 0);
         Webhooks committed = drawing.state(node.live().tables().committed());
 
         for (long hours : List.of(23L, 25L)) {
@@ -249,19 +251,14 @@ class WebhooksTest {
         for (long timeNanos : List.of(now, now + 1_000_000_000)) {
             CalledFeature<Webhooks> node = new CalledFeature<>(feature);
             node.call("PUT /v1/webhooks/{webhook_id}", "webhook_id", "w", "url", "http://a/", "events", List.of("a"));
-            Webhooks state = feature.state(node.live().tables().decided());
-            Moment moment = new Moment(1, 17, timeNanos);
-            var announce = new WebhooksCommand.Announce(0, CommandId.of("m"), "a", "{}");
-
-            ((Outcome.Logged<Webhooks>) announce.decide(state, moment))
-                    .events()
-                    .get(0)
-                    .evolve(state, moment);
-
-            ids.add(state.deliveries
+            node.pass(Duration.ofNanos(timeNanos - now));
+            node.call("POST /v1/webhooks/announcements", "message_id", "m", "event", "a", "data", Map.of());
+            CursorsTest.feed(new WebhookFeed(0), List.of(node.live()), 0);
+            ids.add(node.live()
+                    .decided()
+                    .deliveries
                     .find(new Delivery.Id(0, "w", 1))
                     .orElseThrow()
-                    .news()
                     .messageId());
         }
         assertEquals(2, ids.size());

@@ -40,4 +40,9 @@ public interface DocumentWriter {
     default void textForReaders(String name, String value) {
         text(name, value);
     }
+
+    /** All members of a document at once, as the text of a JSON object. */
+    default void members(String json) {
+        text("json", json);
+    }
 }

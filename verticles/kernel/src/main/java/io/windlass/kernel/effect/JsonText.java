@@ -119,4 +119,9 @@ public final class JsonText implements DocumentWriter {
     private void member(String name, String value) {
         quote(name, json.length() == 0 ? json : json.append(',')).append(':').append(value);
     }
+
+    @Override
+    public void members(String object) {
+        json.append(object, 1, object.length() - 1);
+    }
 }

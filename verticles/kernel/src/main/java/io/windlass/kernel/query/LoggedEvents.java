@@ -1,12 +1,15 @@
 package io.windlass.kernel.query;
 
 import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /**
@@ -18,6 +21,30 @@ import java.util.function.IntPredicate;
 public interface LoggedEvents<S> {
     /** The position of the newest event at the time the question was asked. */
     Moment newest();
+
+    /** The sequence of the oldest event that retention has kept. */
+    default long oldest() {
+        return 1;
+    }
+
+    /**
+     * Like {@link #readOn}, for the business events of all features.
+     */
+    default long readFacts(long sequence, int max, IntPredicate isSkipped, Consumer<Facts<S>> reader) {
+        return readOn(
+                sequence,
+                max,
+                isSkipped,
+                one -> reader.accept(
+                        new Facts<>(one.moment(), state -> one.event().businessEvents(state, one.moment()))));
+    }
+
+    /**
+     * The business events of one logged event.
+     *
+     * @param events makes them from the committed rows, on the partition's loop
+     */
+    record Facts<S>(Moment moment, Function<S, List<BusinessEvent>> events) {}
 
     /**
      * Reads the event at {@code sequence}.

@@ -82,6 +82,11 @@ record DocumentRecorder(Sink sink) implements DocumentWriter {
         values.forEach(sink::longText);
     }
 
+    @Override
+    public void members(String json) {
+        begin(MemberKind.MEMBERS, "").longText(json);
+    }
+
     private Sink begin(MemberKind kind, String name) {
         return sink.u8(kind.code()).longText(name);
     }

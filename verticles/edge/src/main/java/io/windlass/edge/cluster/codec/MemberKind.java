@@ -15,7 +15,9 @@ enum MemberKind {
     /** A string visible only to callers with the scope {@code read}. */
     TEXT_FOR_READERS(7),
     DECIMAL(8),
-    DECIMALS(9);
+    DECIMALS(9),
+    /** The text of a JSON object; since format 4. */
+    MEMBERS(10);
 
     private static final MemberKind[] ALL = values();
 

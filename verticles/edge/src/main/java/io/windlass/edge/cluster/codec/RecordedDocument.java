@@ -24,6 +24,7 @@ record RecordedDocument(byte[] members) implements Document {
             switch (kind) {
                 case TEXT -> out.text(name, source.longText());
                 case TEXT_FOR_READERS -> out.textForReaders(name, source.longText());
+                case MEMBERS -> out.members(source.longText());
                 case NUMBER -> out.number(name, source.u64());
                 case DECIMAL -> out.decimal(name, source.u64(), source.u8());
                 case DECIMALS -> decimals(name, source, out);

@@ -3,6 +3,7 @@ package io.windlass.edge.node.outbound;
 import io.vertx.core.Context;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
@@ -10,12 +11,14 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Sends the due effects of the partitions that this node leads, from one event loop. */
 public final class EffectRuns {
     private static final long PERIOD_NANOS = 50_000_000;
+    private static final long ANNOUNCEMENT_PAUSE_MILLIS = 1_000;
 
     private final Context context;
     private final Outside outside;
@@ -48,7 +51,14 @@ public final class EffectRuns {
 
     private void send(OutboundCall call, Consumer<CallResult> onResult) {
         try {
-            outside.send(call, onResult);
+            outside.send(call, result -> {
+                // An outbox gives up after a day of logged failures, so those of an announcement are not logged.
+                if (call instanceof Announcement && !WebhookOutbox.isFinal(result)) {
+                    context.owner().setTimer(ANNOUNCEMENT_PAUSE_MILLIS, timer -> send(call, onResult));
+                } else {
+                    onResult.accept(result);
+                }
+            });
         } catch (RuntimeException | Error bug) {
             InternalErrors.EFFECT.add(bug);
             onResult.accept(CallResult.failed("the request could not be sent"));

@@ -18,9 +18,7 @@ public final class WebhookEvents {
     public static final String PAYOUT_FAILED = "payout.failed";
     public static final String RECONCILIATION_ENDED = "reconciliation.ended";
 
-    /** All of them, and the sandbox's word for an accepted card. */
     public static final List<String> ALL = List.of(
-            "payment.processing",
             PAYMENT_SUCCEEDED,
             PAYMENT_FAILED,
             PAYMENT_CANCELLED,

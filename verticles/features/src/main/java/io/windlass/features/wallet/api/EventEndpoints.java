@@ -15,7 +15,9 @@ import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +72,15 @@ final class EventEndpoints {
                     Malformed.FORBIDDEN,
                     "types",
                     "logged events need wallet:read for all accounts: ask for transfer.*");
+        }
+        for (String name : wanted.announced()) {
+            String system = AnnouncedEvents.system(name);
+            if (caller.user().isPresent() || !caller.may(system, Endpoint.Scope.READ, "")) {
+                return Read.bad(Malformed.FORBIDDEN, "types", name + " needs " + system + ":read without a prefix");
+            }
+            if (request.find(HistoryFields.ACCOUNT).isPresent()) {
+                return Read.bad(FieldType.INVALID_FIELD, "account_id", name + " has no account: leave account_id out");
+            }
         }
         Optional<String> text = request.find(HistoryFields.FROM_CUT);
         Optional<EventCut> from = text.isEmpty()

@@ -13,7 +13,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
-import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
@@ -49,7 +49,9 @@ public final class BusinessEvents {
                         "CaptureEnded");
             case EventNames.HOLD_PLACED ->
                 EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
+            case EventNames.HOLD_CAPTURED -> EventTypes.numbers("HoldCaptured", "HoldGroupMoved", "PartEnded");
             case EventNames.HOLD_VOIDED -> EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
+            case EventNames.ACCOUNT_LIMIT_CHANGED -> EventTypes.numbers("LimitSet");
             case EventNames.HOLD_EXPIRED -> EventTypes.numbers("HoldExpired");
             default -> EventTypes.numbers("AccountOpened", "AccountFrozen", "AccountUnfrozen", "AccountClosed");
         };
@@ -90,9 +92,13 @@ public final class BusinessEvents {
                     Optional.empty()));
         }
         holds.stream()
-                .filter(hold -> hold.status() != Hold.Status.HELD)
+                .filter(hold -> hold.status() != Hold.Status.HELD && hold.status() != Hold.Status.CAPTURED)
                 .forEach(hold -> all.add(hold(
                         hold.status() == Hold.Status.VOIDED ? EventNames.HOLD_VOIDED : EventNames.HOLD_EXPIRED, hold)));
+        // These come last, because released positions count the rows before them.
+        holds.stream()
+                .filter(hold -> hold.status() == Hold.Status.CAPTURED)
+                .forEach(hold -> all.add(hold(EventNames.HOLD_CAPTURED, hold)));
         if (movements.isEmpty()) {
             Transaction.of(event, state, moment)
                     .filter(found -> found.failure().isPresent())
@@ -122,13 +128,13 @@ public final class BusinessEvents {
                 });
     }
 
-    /** The holds that an event has placed, as they began, and those that it has released. */
+    /** The holds that an event has placed, as they began, and those that it has ended. */
     private static List<HoldDocument> holds(Event<Wallets> event, Moment moment, Wallets state) {
         if (event instanceof HoldEvent hold) {
             return hold.document(state, moment) instanceof HoldDocument shown
                             && (hold.placing().isPresent()
                                     ? shown.status() == Hold.Status.HELD
-                                    : !(hold instanceof HoldEvent.HoldCaptured))
+                                    : shown.status() != Hold.Status.HELD)
                     ? List.of(shown)
                     : List.of();
         }
@@ -138,7 +144,7 @@ public final class BusinessEvents {
             if (change.isNew()) {
                 holds.add(HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment));
             }
-            if (change.status() == Hold.Status.VOIDED) {
+            if (change.status() != Hold.Status.HELD) {
                 holds.add(HoldDocument.of(change.hold(), change.status(), state, moment));
             }
         }
@@ -156,7 +162,7 @@ public final class BusinessEvents {
             return account(
                     EventNames.ACCOUNT_OPENED,
                     opened.handle(),
-                    AccountState.OPEN,
+                    Balances.opened(opened.opening().overdraftLimit()),
                     out -> out.object("metadata", opened.opening().metadata()),
                     moment,
                     state);
@@ -168,11 +174,13 @@ public final class BusinessEvents {
             name = EventNames.ACCOUNT_UNFROZEN;
         } else if (event instanceof AccountEvent.AccountClosed) {
             name = EventNames.ACCOUNT_CLOSED;
+        } else if (event instanceof AccountEvent.LimitSet) {
+            name = EventNames.ACCOUNT_LIMIT_CHANGED;
         } else {
             return Optional.empty();
         }
         AccountChange change = ((AccountEvent.Changed) event).change();
-        return account(name, change.handle(), change.after().state(), reason(event), moment, state);
+        return account(name, change.handle(), change.after(), reason(event), moment, state);
     }
 
     /** The members that a client has sent with a freeze or with its end. */
@@ -188,7 +196,7 @@ public final class BusinessEvents {
     }
 
     private static Optional<BusinessEvent> account(
-            String name, long handle, AccountState now, Document rest, Moment moment, Wallets state) {
+            String name, long handle, Balances now, Document rest, Moment moment, Wallets state) {
         AccountProfile profile = state.account(handle).profile();
         if (state.stripes().isAway(profile.name(), moment)) {
             return Optional.empty();
@@ -199,7 +207,8 @@ public final class BusinessEvents {
             out.text("account_id", accountId);
             out.text("currency", money.code());
             out.text("kind", profile.kind().word());
-            out.text("state", now.name());
+            out.text("state", now.state().name());
+            out.text("overdraft_limit", money.format(now.overdraftLimit()));
             rest.write(out);
         }));
     }

@@ -68,6 +68,11 @@ public final class EventPage implements Plan<Wallets> {
         /** Renders an event as any number of rows. */
         List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state);
 
+        /** The names of the wanted events that other systems announce. */
+        default List<String> announced() {
+            return List.of();
+        }
+
         default Search search() {
             return Search.ALL;
         }

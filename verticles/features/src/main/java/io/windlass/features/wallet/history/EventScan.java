@@ -7,6 +7,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,18 +119,43 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
                 : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
                         .orElseGet(() -> scan(log, first + 1, last, found));
         int partition = log.newest().partition();
+        List<LoggedEvents.Facts<Wallets>> announced = new ArrayList<>();
+        long stop = form.announced().isEmpty() ? next : announcements(log, first + 1, next, announced);
         return state -> {
-            List<Placed> rows = new ArrayList<>();
+            List<Placed> rows = rows(announced, state);
             for (LoggedEvents.Logged<Wallets> logged : found) {
                 long sequence = logged.moment().sequence();
-                List<EventRow> all = sequence > last ? List.of() : form.rows(logged, state);
+                List<EventRow> all = sequence > last || sequence >= stop ? List.of() : form.rows(logged, state);
                 for (int i = sequence == after + 1 ? seenRows(partition) : 0; i < all.size(); i++) {
                     if (all.get(i).isFor(tenant)) {
                         rows.add(new Placed(all.get(i), (i + 1) % all.size()));
                     }
                 }
             }
-            return Lookup.done(own, new Part(partition, rows, next > last ? end + 1 : next, end));
+            return Lookup.done(own, new Part(partition, rows, stop > last ? end + 1 : stop, end));
         };
+    }
+
+    /** Like {@link #scan}, for the announcements before the sequence {@code stop}. */
+    private long announcements(
+            LoggedEvents<Wallets> log, long first, long stop, List<LoggedEvents.Facts<Wallets>> found) {
+        long next = first;
+        while (next < stop && found.size() < limit) {
+            next = log.readFacts(next, limit - found.size(), type -> !AnnouncedEvents.TYPES.contains(type), found::add);
+        }
+        found.removeIf(one -> one.moment().sequence() >= stop);
+        return Math.min(next, stop);
+    }
+
+    private List<Placed> rows(List<LoggedEvents.Facts<Wallets>> announced, Wallets state) {
+        List<String> wanted = form.announced();
+        List<Placed> rows = new ArrayList<>();
+        for (LoggedEvents.Facts<Wallets> facts : announced) {
+            facts.events().apply(state).stream()
+                    .filter(one -> one.tenant() == tenant && wanted.contains(one.name()))
+                    .forEach(one -> rows.add(
+                            new Placed(EventRow.of(one.name(), Optional.of(tenant), facts.moment(), one.data()), 0)));
+        }
+        return rows;
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +57,20 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
         @Override
         public Optional<EventFilter<Wallets>> filter(int tenant) {
-            return Optional.of(new StreamFilter(tenant, account.orElse(EventFilter.EVERYTHING), wanted));
+            return announced().isEmpty()
+                    ? Optional.of(new StreamFilter(tenant, account.orElse(EventFilter.EVERYTHING), wanted))
+                    : Optional.empty();
         }
+
+        @Override
+        public List<String> announced() {
+            return wanted.announced();
+        }
+    }
+
+    /** The wanted events of other systems. */
+    public List<String> announced() {
+        return AnnouncedEvents.NAMES.stream().filter(business::contains).toList();
     }
 
     /** Matches the types of the logged events that need not be read. */

@@ -34,12 +34,14 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The types of the wallet's events, as clients name them. */
 public final class EventTypes {
@@ -90,6 +92,9 @@ public final class EventTypes {
     private static final class Names implements FieldType<EventSelection> {
         private final SortedMap<String, Integer> numbers = new TreeMap<>();
 
+        private final List<String> names = Stream.concat(EventNames.ALL.stream(), AnnouncedEvents.NAMES.stream())
+                .toList();
+
         Names() {
             for (MessageType<Event<Wallets>> type : ALL) {
                 numbers.put(type.name(), type.number());
@@ -101,7 +106,7 @@ public final class EventTypes {
             Set<Integer> logged = new HashSet<>();
             Set<String> business = new HashSet<>();
             for (String one : String.valueOf(raw).split(",", -1)) {
-                List<String> matches = EventNames.ALL.stream()
+                List<String> matches = names.stream()
                         .filter(known -> known.equals(one) || one.equals(known.substring(0, known.indexOf('.')) + ".*"))
                         .toList();
                 if (numbers.containsKey(one)) {
@@ -114,7 +119,7 @@ public final class EventTypes {
                             name,
                             name
                                     + " must be among "
-                                    + String.join(",", EventNames.ALL)
+                                    + String.join(",", names)
                                     + ","
                                     + String.join(",", numbers.keySet()));
                 }

@@ -69,4 +69,23 @@ record FeatureLog<S>(Hosted<S> hosted, EventReader events, KeptEvents kept, Hist
             throw new UncheckedIOException(e);
         }
     }
+
+    @Override
+    public long oldest() {
+        return index.first();
+    }
+
+    @Override
+    public long readFacts(long sequence, int max, IntPredicate isSkipped, Consumer<Facts<S>> reader) {
+        try {
+            EventReader.Row row = events.readOn(index, sequence, max, isSkipped);
+            for (EventReader.Dated found : row.events()) {
+                Moment moment = found.moment(newest.partition());
+                reader.accept(new Facts<>(moment, state -> found.event().businessEvents(moment)));
+            }
+            return row.next();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

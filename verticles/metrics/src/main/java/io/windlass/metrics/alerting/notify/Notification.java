@@ -125,6 +125,6 @@ public record Notification(
     }
 
     public boolean isGivenUp() {
-        return nextAt - firstAt > RETRY_MILLIS_MAX;
+        return way != Way.EVENT && nextAt - firstAt > RETRY_MILLIS_MAX;
     }
 }

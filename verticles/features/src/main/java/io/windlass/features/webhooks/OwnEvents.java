@@ -1,0 +1,63 @@
+package io.windlass.features.webhooks;
+
+import io.windlass.kernel.webhook.AnnouncedEvents;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The names of the node's own events. */
+record OwnEvents(Set<String> names) {
+    private static final int TYPOS_MAX = 2;
+
+    /** Whether events of this name are derived from the wallet's log; all others are announced. */
+    boolean isDerived(String name) {
+        return names.contains(name) && !AnnouncedEvents.NAMES.contains(name);
+    }
+
+    boolean hasDerived(Webhook.Wish wish) {
+        return names.stream().anyMatch(name -> isDerived(name) && wish.wants(name));
+    }
+
+    /** A warning for each pattern that matches no name and is close to one. */
+    List<String> warnings(Webhook.Wish wish) {
+        return wish.events().stream()
+                .filter(pattern -> names.stream().noneMatch(name -> Webhook.Wish.isMatch(pattern, name)))
+                .flatMap(pattern -> nearest(pattern.toLowerCase(Locale.ROOT))
+                        .map(name -> pattern + " is no event of the node: did you mean " + name + "?")
+                        .stream())
+                .toList();
+    }
+
+    private Optional<String> nearest(String pattern) {
+        return names.stream()
+                .flatMap(name -> Stream.of(name, subject(name) + ".*"))
+                .distinct()
+                .sorted()
+                .filter(name -> subject(name).equals(subject(pattern))
+                        || (Math.abs(name.length() - pattern.length()) <= TYPOS_MAX
+                                && distance(name, pattern) <= TYPOS_MAX))
+                .min(Comparator.comparingInt(name -> distance(name, pattern)));
+    }
+
+    private static String subject(String name) {
+        return name.split("\\.", 2)[0];
+    }
+
+    /** The Levenshtein distance. */
+    private static int distance(String one, String other) {
+        int[] row = IntStream.rangeClosed(0, other.length()).toArray();
+        for (int i = 0; i < one.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 0; j < other.length(); j++) {
+                int replaced = diagonal + (one.charAt(i) == other.charAt(j) ? 0 : 1);
+                diagonal = row[j + 1];
+                row[j + 1] = Math.min(replaced, Math.min(row[j], diagonal) + 1);
+            }
+        }
+        return row[other.length()];
+    }
+}
