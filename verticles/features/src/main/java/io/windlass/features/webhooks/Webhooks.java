@@ -1,5 +1,10 @@
 package io.windlass.features.webhooks;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.Map;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.RecordTable;
@@ -139,7 +144,14 @@ public final class Webhooks {
         lines.put(new Line(line.webhook(), line.last(), line.waiting() + change));
     }
 
-    boolean isPaused(Webhook.Id webhook) {
+    /** The due deliveries. Those of failing webhooks come last, since the requests in flight are limited. */
+Stream<Delivery> sendable(Deadlines deadlines) {
+Map<Long, List<Delivery>> byFailures = index.due(deadlines).stream().filter(one -> !isPaused(one.id().webhook()))
+.collect(Collectors.groupingBy(one -> tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()));
+return byFailures.values().stream().flatMap(List::stream);
+}
+
+private boolean isPaused(Webhook.Id webhook) {
         return standing(webhook).isDisabled() && cursor(webhook).hasStarted();
     }
 

@@ -99,25 +99,9 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             @Property(value = "The payload.", example = "{}", max = DataType.CHARS_MAX, type = DataType.class)
             String data)
             implements WebhooksCommand, OnceCommand<Webhooks> {
-        /**
-         * Receivers trust the node's own events, so only the node sends the {@code reserved} names.
-         */
-        Read<Command<Webhooks>> by(Principal sender, Set<String> reserved) {
-            return reserved.contains(event) && sender.kind() != Principal.Kind.NODE
-                    ? Read.bad(
-                            Malformed.FORBIDDEN,
-                            "event",
-                            event + " is an event of the node itself: choose another name")
-                    : Read.good(this);
-        }
+        
 
-        /** Its business event. Readers find an event of the wallet in its own place, so a copy has none. */
-        List<BusinessEvent> facts(Webhooks state) {
-            return state.own.isDerived(event) && messageId.words().startsWith(Subscribers.COPY)
-                    ? List.of()
-                    : List.of(new BusinessEvent(
-                            event, tenant, List.of(event.split("\\.", 2)[0]), out -> out.members(data)));
-        }
+        
 
         @Override
         public CommandId id() {

@@ -54,7 +54,7 @@ final class WebhooksEndpoints {
                         .submits(
                                 WebhooksCommand.Announce.class,
                                 WebhooksEvent.Receipt.class,
-                                (message, request) -> message.by(request.principal(), reserved)),
+                                (message, request) -> new OwnEvents(reserved).guard(message, request.principal())),
                 get(1_012, WEBHOOK + "/status", READ, "Shows the position, lag and failures of a webhook")
                         .asks(WebhooksQuestion.ShowProgress.class, WebhooksQuestion.Progress.class),
                 post(1_016, WEBHOOK + "/rewind", OPERATE, "Sends the events after a position or time again")

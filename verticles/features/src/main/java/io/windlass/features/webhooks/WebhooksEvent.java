@@ -81,7 +81,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     record Announced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
         @Override
         public List<BusinessEvent> businessEvents(Webhooks state, Moment moment) {
-            return cause.facts(state);
+            return state.own.facts(cause);
         }
 
         @Override
@@ -103,7 +103,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     record MessageAnnounced(WebhooksCommand.Announce cause, int count) implements WebhooksEvent {
         @Override
         public List<BusinessEvent> businessEvents(Webhooks state, Moment moment) {
-            return cause.facts(state);
+            return state.own.facts(cause);
         }
 
         @Override

@@ -101,16 +101,10 @@ public final class WebhooksFeature implements Feature<Webhooks> {
                 .toList();
     }
 
-    /** Failing webhooks come last, since the requests in flight are limited. A disabled cursor waits. */
+    
     @Override
     public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
-        return committed.index.due(deadlines).stream()
-                .filter(one -> !committed.isPaused(one.id().webhook()))
-                .collect(Collectors.groupingBy(
-                        one -> committed.tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .flatMap(List::stream)
+        return committed.sendable(deadlines)
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
                         .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();

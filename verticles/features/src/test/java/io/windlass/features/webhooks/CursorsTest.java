@@ -1,5 +1,6 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.query.RowLookup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,12 +42,16 @@ class CursorsTest {
     private final List<HttpCall> received = new ArrayList<>();
     private int messages;
 
-    static void feed(WebhookFeed feed, List<LiveRun<Webhooks>> logs, int index) {
+    private record NothingCopied() implements RowLookup<Webhooks, Long> {
+@Override public Long read(Webhooks state, Moment now) { return 0L; }
+}
+
+static void feed(WebhookFeed feed, List<LiveRun<Webhooks>> logs, int index) {
         List<LiveRun.Entry> log = logs.get(index).log();
         Moment end = log.isEmpty()
                 ? new Moment(index + 1, 0, 0)
                 : log.get(log.size() - 1).moment();
-        assertEquals(Plan.OK, Plans.run(feed.round(end, since -> (state, now, found) -> Lookup.done(found, 0L)), logs));
+        assertEquals(Plan.OK, Plans.run(feed.round(end, since -> new NothingCopied()), logs));
     }
 
     private String call(String method, String tail, String id, Object... fields) {

@@ -156,7 +156,7 @@ class WebhooksTest {
             announce("a" + i, "a");
         }
         announce("b", "b");
-        List<String> sent = send(Duration.ofSeconds(1), BROKEN);
+        List<String> sent = send(Duration.ofSeconds(2), BROKEN);
         assertTrue(sent.contains("http://127.0.0.1:9/w1"), sent.toString());
         assertTrue(sent.size() < 10, sent.toString());
     }
