@@ -19,7 +19,7 @@ record EventCauses(Client http) {
 
     /** Repeats a request until the work before it lets it succeed. */
     Got send(String method, String path, String body, Object... values) {
-        String json = body.formatted(values).replace('\'', '"');
+        String json = body.replace('\'', '"').formatted(values);
         return Await.until(() -> http.send(method, path, "application/json", json), got -> got.status() < 400);
     }
 
@@ -56,8 +56,8 @@ record EventCauses(Client http) {
         stay = paidStay();
         post(stay + "/no-show", "{}");
         post("/v1/accounts/ann/freeze", "{'direction':'both'}");
-        post(stay + "/cancel", "{'by':'hotel'}");
-        await("reservation.refund_failed");
+        http.post(stay + "/cancel", "{\"by\":\"hotel\"}").expect(422);
+await("reservation.refund_failed");
         post("/v1/accounts/ann/unfreeze", "{}");
         post(stay + "/cancel", "{'by':'hotel'}");
         post("/v1/reservations", "{'reservation_id':'%s','return_url':'http://127.0.0.1:9/'}", draft());

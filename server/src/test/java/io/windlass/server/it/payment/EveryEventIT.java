@@ -1,5 +1,6 @@
 package io.windlass.server.it.payment;
 
+import java.net.InetAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -32,7 +33,7 @@ class EveryEventIT {
 
     @Test
     void everyDeclaredEventArrivesAtEverySink(@TempDir Path directory) throws Exception {
-        HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
             hooked.add(fact(JSON.readTree(exchange.getRequestBody()).toString()));
             exchange.sendResponseHeaders(204, -1);

@@ -1,10 +1,10 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.BusinessEvent;
-import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.Comparator;
 import java.util.List;
@@ -66,16 +66,22 @@ record OwnEvents(Set<String> names) {
         return row[other.length()];
     }
 
-/** The business event of an announcement. The copy of a wallet event has none: readers find the original. */
-List<BusinessEvent> facts(WebhooksCommand.Announce message) {
-String name = message.event();
-return isDerived(name) && message.messageId().words().startsWith(Subscribers.COPY) ? List.of()
-: List.of(new BusinessEvent(name, message.tenant(), List.of(subject(name)), out -> out.members(message.data())));
-}
+    /** The business event of an announcement. The copy of a wallet event has none: readers find the original. */
+    List<BusinessEvent> facts(WebhooksCommand.Announce message) {
+        String name = message.event();
+        return isDerived(name) && message.messageId().words().startsWith(Subscribers.COPY)
+                ? List.of()
+                : List.of(new BusinessEvent(
+                        name, message.tenant(), List.of(subject(name)), out -> out.members(message.data())));
+    }
 
-/** Receivers trust the node's own events, so only the node announces them. */
-Read<Command<Webhooks>> guard(WebhooksCommand.Announce message, Principal sender) {
-return names.contains(message.event()) && sender.kind() != Principal.Kind.NODE
-? Read.bad(Malformed.FORBIDDEN, "event", message.event() + " is an event of the node itself: choose another name") : Read.good(message);
-}
+    /** Receivers trust the node's own events, so only the node announces them. */
+    Read<Command<Webhooks>> guard(WebhooksCommand.Announce message, Principal sender) {
+        return names.contains(message.event()) && sender.kind() != Principal.Kind.NODE
+                ? Read.bad(
+                        Malformed.FORBIDDEN,
+                        "event",
+                        message.event() + " is an event of the node itself: choose another name")
+                : Read.good(message);
+    }
 }

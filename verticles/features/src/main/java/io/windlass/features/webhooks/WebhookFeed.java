@@ -148,17 +148,20 @@ public final class WebhookFeed {
                 .andThen(stretch -> Lookup.done(read::add, stretch));
         return Plan.<Webhooks>ask(Route.at(index), (state, now) -> new Finding.Traced<>(trace))
                 .then(() -> {
-                    // The stream is lazy, so that one command is in memory at a time.
-                    Stream<MoveCursor> moves =
-                            readers.stream().flatMap(one -> take(one, read.get(0), end, partitions).stream());
-                    return Plan.<Webhooks, MoveCursor, Answer>each(
-                            moves::iterator, move -> alone(Plan.submit(Route.at(0), move)));
+                    List<Subscription> moving = new ArrayList<>();
+for (Subscription one : readers) {
+if (isWorthLogging(one, read.get(0))) { moving.add(one); } else {
+unlogged.put(one.number(), new Unlogged(one, read.get(0).end()));
+hasMore |= read.get(0).end().sequence() < end.sequence();
+}
+}
+return Plan.<Webhooks, Subscription, Answer>each(moving, one -> alone(Plan.submit(Route.at(0), take(one, read.get(0), end, partitions))));
                 })
                 .map(answers -> Plan.OK);
     }
 
-    /** The command that takes a subscription's events from a stretch; empty if nothing is worth logging. */
-    private Optional<MoveCursor> take(Subscription one, LogStretch stretch, Moment end, int partitions) {
+    /** The command that takes a subscription's events from a stretch. */
+private MoveCursor take(Subscription one, LogStretch stretch, Moment end, int partitions) {
         int share = Math.max(1, one.room() / partitions);
         List<LogMessage> messages = new ArrayList<>();
         Place to = stretch.end();
@@ -178,19 +181,15 @@ public final class WebhookFeed {
         }
         isWaiting |= to.sequence() < end.sequence();
         hasMore |= to.sequence() < end.sequence() && messages.size() < share;
-        // The next leader must not apply new patterns to the events that the old ones have passed.
-        boolean hasChanged = ahead(one)
-                .filter(known -> !known.read.wish().equals(one.wish()))
-                .isPresent();
-        if (messages.isEmpty()
-                && stretch.expired() == 0
-                && !hasChanged
-                && to.sequence() - one.place().orElseThrow().sequence() < UNLOGGED_MAX) {
-            unlogged.put(one.number(), new Unlogged(one, to));
-            return Optional.empty();
-        }
-        return Optional.of(move(one, partitions, to, end, stretch.expired(), messages));
-    }
+        return move(one, partitions, to, end, stretch.expired(), messages);
+}
+
+/** A change of patterns counts, or the next leader would apply the new ones to events that the old have passed. */
+private boolean isWorthLogging(Subscription one, LogStretch stretch) {
+return stretch.expired() > 0 || stretch.end().sequence() - one.place().orElseThrow().sequence() >= UNLOGGED_MAX
+|| ahead(one).filter(known -> !known.read.wish().equals(one.wish())).isPresent()
+|| stretch.rows().stream().anyMatch(row -> one.wants(row.event()));
+}
 
     private static MoveCursor move(
             Subscription one, int partitions, Place to, Moment end, long expired, List<LogMessage> messages) {

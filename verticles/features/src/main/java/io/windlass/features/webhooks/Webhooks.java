@@ -1,21 +1,21 @@
 package io.windlass.features.webhooks;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import java.util.Map;
-import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The webhooks of one partition with their deliveries. */
 public final class Webhooks {
@@ -145,13 +145,15 @@ public final class Webhooks {
     }
 
     /** The due deliveries. Those of failing webhooks come last, since the requests in flight are limited. */
-Stream<Delivery> sendable(Deadlines deadlines) {
-Map<Long, List<Delivery>> byFailures = index.due(deadlines).stream().filter(one -> !isPaused(one.id().webhook()))
-.collect(Collectors.groupingBy(one -> tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()));
-return byFailures.values().stream().flatMap(List::stream);
-}
+    Stream<Delivery> sendable(Deadlines deadlines) {
+        Map<Long, List<Delivery>> byFailures = index.due(deadlines).stream()
+                .filter(one -> !isPaused(one.id().webhook()))
+                .collect(Collectors.groupingBy(
+                        one -> tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()));
+        return byFailures.values().stream().flatMap(List::stream);
+    }
 
-private boolean isPaused(Webhook.Id webhook) {
+    private boolean isPaused(Webhook.Id webhook) {
         return standing(webhook).isDisabled() && cursor(webhook).hasStarted();
     }
 

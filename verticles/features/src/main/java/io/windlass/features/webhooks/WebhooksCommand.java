@@ -2,11 +2,8 @@ package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Edit;
-import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
@@ -15,14 +12,11 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.AddsRows;
-import io.windlass.kernel.rule.BusinessEvent;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The commands of webhooks. Numbers 0x0A01 to 0x0A7F, never reused. */
 sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
@@ -99,9 +93,6 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             @Property(value = "The payload.", example = "{}", max = DataType.CHARS_MAX, type = DataType.class)
             String data)
             implements WebhooksCommand, OnceCommand<Webhooks> {
-        
-
-        
 
         @Override
         public CommandId id() {

@@ -19,8 +19,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Webhooks and their deliveries. */
@@ -101,10 +99,10 @@ public final class WebhooksFeature implements Feature<Webhooks> {
                 .toList();
     }
 
-    
     @Override
     public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
-        return committed.sendable(deadlines)
+        return committed
+                .sendable(deadlines)
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
                         .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();

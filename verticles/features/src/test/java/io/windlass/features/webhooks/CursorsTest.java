@@ -1,6 +1,5 @@
 package io.windlass.features.webhooks;
 
-import io.windlass.kernel.query.RowLookup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +13,7 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
@@ -43,10 +42,13 @@ class CursorsTest {
     private int messages;
 
     private record NothingCopied() implements RowLookup<Webhooks, Long> {
-@Override public Long read(Webhooks state, Moment now) { return 0L; }
-}
+        @Override
+        public Long read(Webhooks state, Moment now) {
+            return 0L;
+        }
+    }
 
-static void feed(WebhookFeed feed, List<LiveRun<Webhooks>> logs, int index) {
+    static void feed(WebhookFeed feed, List<LiveRun<Webhooks>> logs, int index) {
         List<LiveRun.Entry> log = logs.get(index).log();
         Moment end = log.isEmpty()
                 ? new Moment(index + 1, 0, 0)
