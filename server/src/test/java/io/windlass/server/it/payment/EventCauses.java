@@ -57,7 +57,7 @@ record EventCauses(Client http) {
         post(stay + "/no-show", "{}");
         post("/v1/accounts/ann/freeze", "{'direction':'both'}");
         http.post(stay + "/cancel", "{\"by\":\"hotel\"}").expect(422);
-await("reservation.refund_failed");
+        await("reservation.refund_failed");
         post("/v1/accounts/ann/unfreeze", "{}");
         post(stay + "/cancel", "{'by':'hotel'}");
         post("/v1/reservations", "{'reservation_id':'%s','return_url':'http://127.0.0.1:9/'}", draft());

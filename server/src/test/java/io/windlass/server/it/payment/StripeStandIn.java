@@ -88,7 +88,8 @@ final class StripeStandIn implements AutoCloseable {
             case "/v1/transfers" -> "transfer";
             default -> "checkout.session";
         };
-        byte[] answer = objects.get(kind).toString().getBytes(StandardCharsets.UTF_8);
+        String body = status == 400 ? "{\"error\":{\"type\":\"invalid_request_error\"}}" : objects.get(kind).toString();
+        byte[] answer = body.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Moves the cursors of all webhooks through the log of one partition, on its leader. Cursors at the same place share a
@@ -149,19 +148,23 @@ public final class WebhookFeed {
         return Plan.<Webhooks>ask(Route.at(index), (state, now) -> new Finding.Traced<>(trace))
                 .then(() -> {
                     List<Subscription> moving = new ArrayList<>();
-for (Subscription one : readers) {
-if (isWorthLogging(one, read.get(0))) { moving.add(one); } else {
-unlogged.put(one.number(), new Unlogged(one, read.get(0).end()));
-hasMore |= read.get(0).end().sequence() < end.sequence();
-}
-}
-return Plan.<Webhooks, Subscription, Answer>each(moving, one -> alone(Plan.submit(Route.at(0), take(one, read.get(0), end, partitions))));
+                    for (Subscription one : readers) {
+                        if (isWorthLogging(one, read.get(0))) {
+                            moving.add(one);
+                        } else {
+                            unlogged.put(
+                                    one.number(), new Unlogged(one, read.get(0).end()));
+                            hasMore |= read.get(0).end().sequence() < end.sequence();
+                        }
+                    }
+                    return Plan.<Webhooks, Subscription, Answer>each(
+                            moving, one -> alone(Plan.submit(Route.at(0), take(one, read.get(0), end, partitions))));
                 })
                 .map(answers -> Plan.OK);
     }
 
     /** The command that takes a subscription's events from a stretch. */
-private MoveCursor take(Subscription one, LogStretch stretch, Moment end, int partitions) {
+    private MoveCursor take(Subscription one, LogStretch stretch, Moment end, int partitions) {
         int share = Math.max(1, one.room() / partitions);
         List<LogMessage> messages = new ArrayList<>();
         Place to = stretch.end();
@@ -182,14 +185,17 @@ private MoveCursor take(Subscription one, LogStretch stretch, Moment end, int pa
         isWaiting |= to.sequence() < end.sequence();
         hasMore |= to.sequence() < end.sequence() && messages.size() < share;
         return move(one, partitions, to, end, stretch.expired(), messages);
-}
+    }
 
-/** A change of patterns counts, or the next leader would apply the new ones to events that the old have passed. */
-private boolean isWorthLogging(Subscription one, LogStretch stretch) {
-return stretch.expired() > 0 || stretch.end().sequence() - one.place().orElseThrow().sequence() >= UNLOGGED_MAX
-|| ahead(one).filter(known -> !known.read.wish().equals(one.wish())).isPresent()
-|| stretch.rows().stream().anyMatch(row -> one.wants(row.event()));
-}
+    /** A change of patterns counts, or the next leader would apply the new ones to events that the old have passed. */
+    private boolean isWorthLogging(Subscription one, LogStretch stretch) {
+        return stretch.expired() > 0
+                || stretch.end().sequence() - one.place().orElseThrow().sequence() >= UNLOGGED_MAX
+                || ahead(one)
+                        .filter(known -> !known.read.wish().equals(one.wish()))
+                        .isPresent()
+                || stretch.rows().stream().anyMatch(row -> one.wants(row.event()));
+    }
 
     private static MoveCursor move(
             Subscription one, int partitions, Place to, Moment end, long expired, List<LogMessage> messages) {
