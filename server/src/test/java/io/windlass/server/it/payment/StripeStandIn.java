@@ -88,7 +88,9 @@ final class StripeStandIn implements AutoCloseable {
             case "/v1/transfers" -> "transfer";
             default -> "checkout.session";
         };
-        String body = status == 400 ? "{\"error\":{\"type\":\"invalid_request_error\"}}" : objects.get(kind).toString();
+        String body = status == 400
+                ? "{\"error\":{\"type\":\"invalid_request_error\"}}"
+                : objects.get(kind).toString();
         byte[] answer = body.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, answer.length);
         exchange.getResponseBody().write(answer);
