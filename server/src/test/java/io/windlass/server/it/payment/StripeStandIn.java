@@ -39,6 +39,8 @@ final class StripeStandIn implements AutoCloseable {
     /** The POSTs with another secret key. */
     final List<String> ofPeer = new CopyOnWriteArrayList<>();
 
+    volatile boolean refusesTransfers;
+
     private final Set<String> keys = new HashSet<>();
     private final JsonNode objects;
     private final HttpServer server;
@@ -75,6 +77,8 @@ final class StripeStandIn implements AutoCloseable {
         int status = 200;
         if (!exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer " + KEY)) {
             ofPeer.add(request);
+        } else if (refusesTransfers && path.equals("/v1/transfers")) {
+            status = 400;
         } else if (key != null && keys.add(path)) {
             ofNode.add(request);
             status = 500;
@@ -84,7 +88,10 @@ final class StripeStandIn implements AutoCloseable {
             case "/v1/transfers" -> "transfer";
             default -> "checkout.session";
         };
-        byte[] answer = objects.get(kind).toString().getBytes(StandardCharsets.UTF_8);
+        String body = status == 400
+                ? "{\"error\":{\"type\":\"invalid_request_error\"}}"
+                : objects.get(kind).toString();
+        byte[] answer = body.getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, answer.length);
         exchange.getResponseBody().write(answer);
         exchange.close();

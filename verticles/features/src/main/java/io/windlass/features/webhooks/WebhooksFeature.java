@@ -59,7 +59,7 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     @Override
     public Webhooks state(TableSource source) {
-        return new Webhooks(source);
+        return new Webhooks(source, new OwnEvents(reserved));
     }
 
     @Override
@@ -101,7 +101,8 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     @Override
     public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
-        return committed.index.due(deadlines).stream()
+        return committed
+                .sendable(deadlines)
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
                         .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();
