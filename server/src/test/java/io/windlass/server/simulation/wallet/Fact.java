@@ -31,6 +31,9 @@ public interface Fact {
     int STRIPE_SYNCED = 0x01B2;
     int STRIPE_REPORTED = 0x01B3;
     int CLAIMED = 0x01C0;
+    int CHECKPOINTS_BEGUN = 0x01C5;
+    int REVERSALS_ARCHIVED = 0x01C9;
+    int INDEXED = 0x01CD;
     int FORMAT_RAISED = 0x0F82;
     int CONFIRMED = 0x01FF;
 
@@ -209,6 +212,9 @@ public interface Fact {
                 || type >>> 8 == QUEUE
                 || type >>> 8 == PAYMENT
                 || type == CLAIMED
+                || type == CHECKPOINTS_BEGUN
+                || type == REVERSALS_ARCHIVED
+                || type == INDEXED
                 || type == STRIPED
                 || type == STRIPES_ORDERED
                 || type == FORMAT_RAISED

@@ -9,6 +9,7 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
 import io.windlass.features.wallet.history.EventTypes;
+import io.windlass.features.wallet.history.PaymentIndex;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.EndPart;
 import io.windlass.features.wallet.holds.ExpireHold;
@@ -21,6 +22,8 @@ import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.holds.TryPart;
 import io.windlass.features.wallet.ids.WalletBatches;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.ArchivalEvent;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
@@ -63,6 +66,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -103,6 +107,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                             HoldCommand.class,
                             ExpireHold.class,
                             ClaimIds.class,
+                            ArchivalCommand.class,
                             NameAccounts.class,
                             TakeRun.class,
                             AwaitFormat.class)
@@ -110,7 +115,10 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                     Stream.of(Crossings.CHANNELS.<Wallets>command()))
             .toList();
     private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
-                    EventTypes.ALL, RunTransfers.events(), List.of(Crossings.CHANNELS.<Wallets>event()))
+                    EventTypes.ALL,
+                    RunTransfers.events(),
+                    MessageTypes.<Event<Wallets>>of(ArchivalEvent.class),
+                    List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();
 
@@ -166,6 +174,11 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
             return behind ? 0 : RunTransfers.touch(type.number(), body, committed);
         }
         return isTransfer(type) ? Transferred.touch(body, committed, behind) : 0;
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {
+        return PaymentIndex.complete(command, command.decide(decided, moment), decided, moment);
     }
 
     /** Replays transfers from their bytes. */
@@ -229,11 +242,12 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                 : List.of();
     }
 
-    /** Returns the commands that release expired holds. */
+    /** Returns the commands that release expired holds, and those that move rows to files. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
-        return Holds.of(committed).over(deadlines, DUE_MAX).stream()
-                .<Command<Wallets>>map(hold -> new ExpireHold(hold.id()))
+        return Stream.concat(
+                        Holds.of(committed).over(deadlines, DUE_MAX).stream().map(hold -> new ExpireHold(hold.id())),
+                        ArchivalCommand.due(committed))
                 .toList();
     }
 

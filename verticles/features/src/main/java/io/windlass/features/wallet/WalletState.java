@@ -11,6 +11,7 @@ import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.OpenHoldGroup;
 import io.windlass.features.wallet.holds.TriedHold;
+import io.windlass.features.wallet.ledger.Checkpoints;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Stripes;
@@ -54,7 +55,7 @@ public final class WalletState extends Wallets {
                             GroupPart.ROWS),
                     Crossings.CHANNELS.all(),
                     Stripes.TABLES,
-                    List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN),
+                    List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN, LISTS, Checkpoints.HEADS),
                     List.of(Crossings.RUNS, Decision.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();

@@ -11,11 +11,19 @@ import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.holds.HoldSamples;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.ArchivalEvent;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedRefused;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.Reversals;
 import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.Touched;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -156,10 +164,34 @@ class WalletLayoutTest {
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));
         samples.putAll(crossings());
         samples.putAll(orders());
+        samples.putAll(archival());
         samples.putAll(HoldSamples.all());
         samples.putAll(withDetails());
         samples.putAll(StepSamples.all());
         return samples;
+    }
+
+    private static Map<String, Event<Wallets>> archival() {
+        Id128 name = new Id128(1, 2);
+        Reversal sum = new Reversal(new Reversal.Id(name, UUID.value()), 5, List.of(new Reversal.Part(UUID, 5)));
+        Note note = new Note(
+                "",
+                Metadata.NONE,
+                Optional.empty(),
+                Optional.of(new Note.Details(Optional.empty(), "", Optional.of("o-1"))));
+        return Map.of(
+                "CheckpointsBegun",
+                new ArchivalEvent.CheckpointsBegun(new ArchivalCommand.BeginCheckpoints()),
+                "ReversalsArchived",
+                new ArchivalEvent.ReversalsArchived(true, List.of(new Reversals.Total(3, sum))),
+                "PaymentIndexed",
+                new ArchivalEvent.PaymentIndexed(
+                        new ArchivalCommand.IndexPayment(List.of(name), new Id128(3, 4), UUID.value()), List.of(6L)),
+                "NotedRefused-reference",
+                new NotedRefused(
+                        new NotedTransfer(
+                                Transfer.of(UUID, 7, "alice", "bob", 0x31, 0x99).with(note)),
+                        new Denial(WalletRejection.SOURCE_FROZEN, 0)));
     }
 
     /** Events of format 3. */

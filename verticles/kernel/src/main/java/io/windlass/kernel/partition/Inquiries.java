@@ -62,7 +62,7 @@ final class Inquiries {
      * @param now supplies the position of the newest committed event
      */
     <S> void ask(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
-        new Inquiry<>(hosted, question, now, callbacks.safe(onReply)).ask(Map.of());
+        new Inquiry<>(hosted, question, now, callbacks.safe(onReply)).ask();
     }
 
     /** One question in progress. */
@@ -78,6 +78,9 @@ final class Inquiries {
         /** The number of archive files when its last fetch began. */
         private int files;
 
+        /** The missing rows that the question has declared ahead. */
+        private List<PossiblyArchivedKey> declared = List.of();
+
         private boolean isAnswered;
         private Optional<Patience> patience = Optional.empty();
 
@@ -88,25 +91,34 @@ final class Inquiries {
             this.onReply = onReply;
         }
 
-        void ask(Map<PossiblyArchivedKey, Optional<long[]>> fetched) {
+        void ask() {
+            attempt(this::begin, Map.of());
+        }
+
+        private void begin() {
+            S state = hosted.committed();
+            question.need(state);
+            declared = naming.doubts();
+            if (!declared.isEmpty()) {
+                throw new RowNotFetchedException();
+            }
+            Moment newest = now.get();
+            take(hosted.feature().read(state, () -> question.ask(state, newest)), newest);
+        }
+
+        /** Repeats a step on the loop until it lacks no archived row. */
+        private void attempt(Runnable step, Map<PossiblyArchivedKey, Optional<long[]>> fetched) {
             try {
+                declared = List.of();
                 naming.clear();
                 fetched.forEach(naming::answer);
-                question.need(hosted.committed());
-                List<PossiblyArchivedKey> doubts = naming.doubts();
-                if (!doubts.isEmpty()) {
-                    fetch(doubts, fetched);
-                    return;
-                }
-                Moment newest = now.get();
-                S state = hosted.committed();
-                take(hosted.feature().read(state, () -> question.ask(state, newest)), newest);
+                step.run();
             } catch (RowNotFetchedException missing) {
-                List<PossiblyArchivedKey> doubts = naming.doubts();
+                List<PossiblyArchivedKey> doubts = declared.isEmpty() ? naming.doubts() : declared;
                 if (doubts.isEmpty()) {
                     fail(missing);
                 } else {
-                    fetch(doubts, fetched);
+                    fetch(step, doubts, fetched);
                 }
             } catch (RuntimeException | Error e) {
                 fail(e);
@@ -114,7 +126,8 @@ final class Inquiries {
         }
 
         /** Asks again with further rows. A key that no file had may be in a newer one. */
-        private void fetch(List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
+        private void fetch(
+                Runnable step, List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
             int searched = files;
             files = archivist.files();
             Archivist.Receiver again = rows -> {
@@ -124,7 +137,7 @@ final class Inquiries {
                     all.values().removeIf(Optional::isEmpty);
                 }
                 all.putAll(rows);
-                ask(all);
+                attempt(step, all);
             };
             if (mayWait()) {
                 archivist.fetch(doubts, again, this::diskFailed);
@@ -167,7 +180,7 @@ final class Inquiries {
                                 reply(Reply.at(unknown(sequence, newest), newest));
                             } else {
                                 S state = hosted.committed();
-                                take(logged.reader().read(state, event.get(), moment), newest);
+                                attempt(() -> take(logged.reader().read(state, event.get(), moment), newest), Map.of());
                             }
                         },
                         refused -> notRead(logged, refused, newest));
@@ -193,8 +206,7 @@ final class Inquiries {
                 openWaits++;
                 patience = Optional.of(new Patience(loop, awaited.waitNanos()));
             }
-            patience.get()
-                    .await(awaited.news(), () -> ask(Map.of()), () -> reply(Reply.at(awaited.otherwise(), newest)));
+            patience.get().await(awaited.news(), this::ask, () -> reply(Reply.at(awaited.otherwise(), newest)));
         }
 
         private void trace(Finding.Traced<S> traced, Moment newest) {
@@ -205,7 +217,7 @@ final class Inquiries {
                         newest,
                         found -> {
                             goOn();
-                            take(found.apply(hosted.committed()), newest);
+                            attempt(() -> take(found.apply(hosted.committed()), newest), Map.of());
                         },
                         refused -> reply(refused.map(Reply::of).orElseGet(Replies::internalError)));
             }

@@ -2,6 +2,7 @@ package io.windlass.kernel.rule;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,6 +29,13 @@ public sealed interface Outcome<S> {
         /** The same outcome, with {@code first} logged before it. */
         public Logged<S> behind(Event<S> first) {
             return new Logged<>(join(first, events), fallback.isEmpty() ? fallback : join(first, fallback));
+        }
+
+        /** The same outcome with {@code event} before its last one. Older logs and formats go without it. */
+        public Logged<S> preferablyWith(Event<S> event) {
+            List<Event<S>> all = new ArrayList<>(events);
+            all.add(all.size() - 1, event);
+            return new Logged<>(List.copyOf(all), fallback.isEmpty() ? events : fallback);
         }
 
         private static <S> List<Event<S>> join(Event<S> first, List<Event<S>> rest) {

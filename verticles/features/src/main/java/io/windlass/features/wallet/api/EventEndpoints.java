@@ -8,6 +8,7 @@ import io.windlass.features.wallet.history.EventSelection;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PastCut;
+import io.windlass.features.wallet.history.PrefixSum;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -31,6 +32,12 @@ final class EventEndpoints {
                     List.of(HistoryFields.ACCOUNT_IDS, HistoryFields.CUT, HistoryFields.AT_TIME_MEMBER),
                     Optional.empty(),
                     new Verb.Ask<>(HistoryResults.BALANCES, EventEndpoints::balances)),
+            WalletEndpoints.get(
+                    149,
+                    "/v1/balances/sum",
+                    "Adds up the accounts with a prefix, now, at a cut or at a time",
+                    List.of(HistoryFields.PREFIX, HistoryFields.AT_CUT, HistoryFields.AT_TIME),
+                    new Verb.Ask<>(HistoryResults.SUMS, PrefixSum::read)),
             WalletEndpoints.get(
                     145,
                     "/v1/events",

@@ -39,10 +39,18 @@ final class GroupEndpoint {
             "/v1/transfers/group",
             Endpoint.Scope.WRITE,
             "Executes several transfers and hold operations atomically",
-            List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT, WalletFields.DESCRIPTION, WalletFields.METADATA),
+            List.of(
+                    WalletFields.GROUP_ID,
+                    LEGS,
+                    WalletFields.WAIT,
+                    WalletFields.DESCRIPTION,
+                    WalletFields.METADATA,
+                    WalletFields.REFERENCE),
             Optional.of(WalletFields.GROUP_ID),
             new Verb.Submit<>(
-                    WalletResults.GROUP, List.of(Answer.Success.DONE, Answer.Success.PENDING), GroupEndpoint::read));
+                    WalletResults.GROUP,
+                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                    request -> WalletFields.withReference(request).then(GroupEndpoint::read)));
 
     private GroupEndpoint() {}
 
@@ -71,7 +79,7 @@ final class GroupEndpoint {
                         "a hold of the first payer has the id of the group: use another hold_id");
             }
         }
-        legs.set(0, legs.get(0).with(Note.of(request)));
+        legs.set(0, legs.get(0).with(Note.of(request).referenced(request)));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(

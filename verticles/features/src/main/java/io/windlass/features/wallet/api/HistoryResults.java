@@ -3,6 +3,7 @@ package io.windlass.features.wallet.api;
 import io.windlass.features.wallet.history.BalancesQuery;
 import io.windlass.features.wallet.history.EventCut;
 import io.windlass.features.wallet.history.HistoryFields;
+import io.windlass.features.wallet.history.PrefixSum;
 import io.windlass.features.wallet.history.Statement;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.field.Result;
@@ -29,7 +30,11 @@ final class HistoryResults {
             WalletResults.amount("balance_after", "25.00"),
             Member.of(WalletFields.DESCRIPTION),
             Member.of("leg", Shapes.whole(0, 0)),
-            Member.of(WalletFields.VALUE_DATE).orNull());
+            Member.of(WalletFields.VALUE_DATE).orNull(),
+            Member.of(
+                    "kind",
+                    Shapes.words(List.of("transfer", "capture", "reversal", "opening", "reservation", "change"))),
+            Member.of(WalletFields.REFERENCE).orNull());
 
     private static final Result BALANCE = RecordEndpoint.result(Statement.Boundary.class);
 
@@ -49,6 +54,10 @@ final class HistoryResults {
             Member.of("balances", Shapes.list(WalletResults.BALANCE)),
             Member.of("missing", new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
             Member.of("in_transit", Shapes.list(RecordEndpoint.result(BalancesQuery.TransitBalance.class))));
+
+    static final Result SUMS = Result.of(
+            Member.of("sums", Shapes.list(RecordEndpoint.result(PrefixSum.CurrencySum.class))),
+            Member.of("cut", new Result.Value(EventCut.TEXT, "1:5,2:44")));
 
     static final Result HOLDS = Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
 

@@ -84,11 +84,12 @@ final class HoldEndpoints {
                             WalletFields.HOLD_STEP,
                             WalletFields.FINAL,
                             WalletFields.DESCRIPTION,
-                            WalletFields.METADATA),
+                            WalletFields.METADATA,
+                            WalletFields.REFERENCE),
                     new Verb.Submit<>(
                             WalletResults.CAPTURE,
                             List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                            HoldEndpoints::capture)),
+                            request -> WalletFields.withReference(request).then(HoldEndpoints::capture))),
             post(
                     134,
                     ONE + "/void",
@@ -130,7 +131,7 @@ final class HoldEndpoints {
 
     private static HoldCommand.CaptureHold capture(
             Request request, HoldCommand.Target target, String to, boolean isAcross) {
-        Note note = Note.of(request);
+        Note note = Note.of(request).referenced(request);
         return new HoldCommand.CaptureHold(
                 target,
                 CommandId.of(request.get(WalletFields.HOLD_STEP)),

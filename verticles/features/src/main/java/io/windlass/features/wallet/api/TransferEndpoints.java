@@ -3,6 +3,7 @@ package io.windlass.features.wallet.api;
 import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.InTransit;
 import io.windlass.features.wallet.history.PastTrialBalance;
+import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferList;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.TrialBalance;
@@ -65,7 +66,7 @@ final class TransferEndpoints {
             WalletEndpoints.get(
                     120,
                     "/v1/transfers",
-                    "Finds transfers, captures and legs by account, id or time",
+                    "Finds transfers, captures and legs by account, id, reference or time",
                     TransferList.FIELDS,
                     new Verb.Ask<>(HistoryResults.TRANSFERS, TransferList::read)),
             WalletEndpoints.get(
@@ -110,7 +111,8 @@ final class TransferEndpoints {
                             WalletFields.DESCRIPTION,
                             WalletFields.METADATA,
                             WalletFields.LEG,
-                            WalletFields.CAPTURED),
+                            WalletFields.CAPTURED,
+                            WantedPayment.KIND),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
                             WalletResults.TRANSFER,
@@ -184,8 +186,9 @@ final class TransferEndpoints {
         String to = request.get(WalletFields.TO);
         Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
         Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
-        return transfer(request, WalletFields.TRANSACTION_ID, from, to)
-                .then(plain -> Read.good(intent(request, plain.with(note))));
+        return WalletFields.withReference(request)
+                .then(valid -> transfer(valid, WalletFields.TRANSACTION_ID, from, to))
+                .then(plain -> Read.good(intent(request, plain.with(note.referenced(request)))));
     }
 
     private static boolean mayMove(Request request) {
@@ -239,7 +242,7 @@ final class TransferEndpoints {
     private record ShowTransfer() implements TransferSearch.Reader<Answer> {
         @Override
         public Answer read(TransferEvent event, Wallets state, Moment moment) {
-            return Answer.done(event.document(state, moment));
+            return Answer.done(Transaction.ofTransfer(event, state, moment).document());
         }
     }
 

@@ -52,7 +52,7 @@ public final class WalletGlossary {
                     in_transit: The sum of the accounts that partitions keep with each other.
                     incoming: The money that is reserved elsewhere and may arrive.
                     kind: A customer's account, one that stands for the world outside, or one of \
-                    the house.
+                    the house. Of a payment or a row: its business kind.
                     last_error: The reason why the step has to be tried again.
                     last_position: The position of the newest event that changed the account.
                     leg: The index of a leg in its group, from 0; 0 for a single payment.
@@ -73,10 +73,12 @@ public final class WalletGlossary {
                     position: The position of the event in the log.
                     posted: The balance of all finished transfers.
                     posted_customers: The part of the sum that is on accounts of customers.
-                    previous_position: The position of the account's event before it.
+                    prefix: The beginning of the ids of the accounts.
+            previous_position: The position of the account's event before it.
                     protocol: The way the transfer took: inside one partition, or by Saga or TC/C.
                     reason: The reason, for those who read the history.
-                    remaining: The money that the hold still keeps.
+                    reference: A text of your own that finds the payment; several may share it.
+            remaining: The money that the hold still keeps.
                     reversals: The newest transfers that gave money back.
                     reversed: The part of the amount that was given back.
                     reverses: The id of the transfer that this one gives back.
@@ -89,6 +91,7 @@ public final class WalletGlossary {
                     striped: False opens an external or system account in one partition only.
                     stripes: The number of partitions that a striped account has a part in.
                     sum: The sum of all posted balances, which is nothing.
+            sums: The balances of the accounts, added up for each currency.
                     text: The movement in the format of hledger.
                     type: The type of the event.
                     time: The time of the event.

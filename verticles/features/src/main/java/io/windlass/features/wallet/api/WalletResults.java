@@ -49,7 +49,8 @@ final class WalletResults {
             Member.of(WalletFields.DESCRIPTION),
             Member.of(WalletFields.METADATA),
             Member.of(WalletFields.VALUE_DATE).orNull(),
-            Member.of(WalletFields.CAPTURED).orNull());
+            Member.of(WalletFields.CAPTURED).orNull(),
+            Member.of(WalletFields.REFERENCE).sometimes());
 
     private static final Member REFUSAL =
             Member.of("code", Shapes.words(refusals(true))).sometimes();
@@ -86,15 +87,14 @@ final class WalletResults {
                     REFUSAL,
                     LEG.sometimes(),
                     Member.of(
-                                    "legs",
-                                    Shapes.list(Result.of(
-                                            LEG,
-                                            Member.of(WalletFields.FROM),
-                                            Member.of(WalletFields.TO),
-                                            AMOUNT,
-                                            CODE,
-                                            amount("reversed", "0.00"))))
-                            .sometimes()));
+                            "legs",
+                            Shapes.list(Result.of(
+                                    LEG,
+                                    Member.of(WalletFields.FROM),
+                                    Member.of(WalletFields.TO),
+                                    AMOUNT,
+                                    CODE,
+                                    amount("reversed", "0.00"))))));
 
     static final Result PHASES = Result.of(
             Member.of(WalletFields.TRANSACTION_ID),
@@ -137,7 +137,9 @@ final class WalletResults {
     /** The logged refusals; a group also logs why one of its holds is missing. */
     private static List<String> refusals(boolean ofGroups) {
         return Stream.of(WalletRejection.values())
-                .filter(why -> why.isFinal() || (ofGroups && why.name().startsWith("HOLD_")))
+                .filter(why -> why.isFinal()
+                        || (ofGroups
+                                && (why.name().startsWith("HOLD_") || why == WalletRejection.IDEMPOTENCY_MISMATCH)))
                 .map(WalletRejection::code)
                 .toList();
     }

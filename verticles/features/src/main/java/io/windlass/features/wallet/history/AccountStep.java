@@ -100,7 +100,7 @@ record AccountStep(
         return of(change.handle(), change.previous(), change.skips(), change.after());
     }
 
-    private static AccountStep of(long handle, long previous, Skips skips, Balances after) {
+    static AccountStep of(long handle, long previous, Skips skips, Balances after) {
         return new AccountStep(
                 handle,
                 previous,

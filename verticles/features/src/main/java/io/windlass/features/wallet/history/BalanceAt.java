@@ -14,6 +14,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -51,25 +52,27 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         }
         return then.flatMap(moment -> moment.refusal(accountId, now))
                 .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(() -> new Finding.Traced<>(log -> read(log, account.get(), StandingHistory.of(state))));
+                .orElseGet(() -> new Finding.Traced<>(log -> read(log, account.get())));
     }
 
-    private Function<Wallets, Finding<Wallets>> read(
-            LoggedEvents<Wallets> log, WalletAccount account, StandingHistory past) {
+    private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log, WalletAccount account) {
         long sequence =
                 then.map(moment -> moment.sequence(log)).orElse(log.newest().sequence());
-        AccountTrail trail = new AccountTrail(log, account);
-        Optional<Stop> stop = trail.until(sequence);
-        if (stop.isEmpty()) {
-            return state -> new Finding.Found<>(notOpenYet(account));
-        }
-        Optional<Balances> standing = past.after(stop.get(), trail, log);
-        if (standing.isEmpty()) {
-            return state -> new Finding.Traced<>(again -> read(again, account, past));
-        }
-        Optional<Stop> earlier = stop.get().version() == 1 ? Optional.empty() : Optional.of(trail.before(stop.get()));
-        Moment cut = log.moment(sequence);
-        Found found = new Found(account, standing.get(), stop.get(), earlier, cut);
+        return StandingHistory.read(
+                log,
+                List.of(account),
+                sequence,
+                found -> again -> found.isEmpty()
+                        ? state -> new Finding.Found<>(notOpenYet(account))
+                        : show(again, found.get(0), sequence));
+    }
+
+    private Function<Wallets, Finding<Wallets>> show(
+            LoggedEvents<Wallets> log, StandingHistory.Past past, long sequence) {
+        Optional<Stop> earlier = Optional.of(past.stop())
+                .filter(stop -> stop.version() > 1)
+                .map(new AccountTrail(log, past.account())::before);
+        Found found = new Found(past.account(), past.standing(), past.stop(), earlier, log.moment(sequence));
         return state -> new Finding.Found<>(Answer.done(shown.of(found, state)));
     }
 

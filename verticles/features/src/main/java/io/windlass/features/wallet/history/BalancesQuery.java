@@ -1,11 +1,9 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
@@ -84,9 +82,9 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             Consumer<Wallets> undo = transit.read(log, sequence);
             return state -> {
                 undo.accept(state);
-                StandingHistory past = StandingHistory.of(state);
+
                 return new Finding.Traced<>(again -> transit.isDone()
-                        ? read(own, again, sequence, transit, here, past)
+                        ? read(own, again, sequence, transit, here)
                         : readTransit(own, again, sequence, here, transit));
             };
         }
@@ -96,27 +94,19 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                 LoggedEvents<Wallets> log,
                 long sequence,
                 PastTransit transit,
-                Map<String, WalletAccount> here,
-                StandingHistory past) {
+                Map<String, WalletAccount> here) {
             Moment then = log.moment(sequence);
-            Map<WalletAccount, Balances> found = new HashMap<>();
-            for (WalletAccount account : here.values()) {
-                AccountTrail trail = new AccountTrail(log, account);
-                Optional<Stop> stop = trail.until(sequence);
-                if (stop.isPresent()) {
-                    Optional<Balances> standing = past.after(stop.get(), trail, log);
-                    if (standing.isEmpty()) {
-                        return state -> new Finding.Traced<>(again -> read(own, again, sequence, transit, here, past));
-                    }
-                    found.put(account, standing.get());
-                }
-            }
-            return state -> {
-                Map<String, StripeSum> balances = new HashMap<>();
-                found.forEach((account, standing) ->
-                        balances.put(state.idOf(account.profile()), StripeSum.of(account, standing, then, state)));
-                return keep(own, then, balances, transit);
-            };
+            return StandingHistory.read(
+                    log,
+                    here.values(),
+                    sequence,
+                    found -> again -> state -> {
+                        Map<String, StripeSum> balances = new HashMap<>();
+                        found.forEach(past -> balances.put(
+                                state.idOf(past.account().profile()),
+                                StripeSum.of(past.account(), past.standing(), then, state)));
+                        return keep(own, then, balances, transit);
+                    });
         }
 
         private Finding<Wallets> keep(

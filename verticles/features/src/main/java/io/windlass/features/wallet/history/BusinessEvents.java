@@ -96,12 +96,7 @@ public final class BusinessEvents {
         if (movements.isEmpty()) {
             Transaction.of(event, state, moment)
                     .filter(found -> found.failure().isPresent())
-                    .ifPresent(refused -> all.add(transfer(
-                            EventNames.TRANSFER_REJECTED,
-                            refused.failed().transfer(),
-                            refused.failed().money(),
-                            refused.failure().get().leg(),
-                            refused.failure().map(no -> no.denial().why()))));
+                    .ifPresent(refused -> all.addAll(ofPayment(refused)));
         }
         return all;
     }
@@ -202,5 +197,23 @@ public final class BusinessEvents {
             out.text("state", now.name());
             rest.write(out);
         }));
+    }
+
+    /** The events of a payment: one for each leg, or its refusal. A pending one has none. */
+    static List<BusinessEvent> ofPayment(Transaction payment) {
+        if (payment.hasMoved()) {
+            return payment.legs().stream()
+                    .map(leg -> transfer(
+                            EventNames.TRANSFER_SUCCEEDED, leg.transfer(), leg.money(), leg.leg(), Optional.empty()))
+                    .toList();
+        }
+        return payment.failure().stream()
+                .map(no -> transfer(
+                        EventNames.TRANSFER_REJECTED,
+                        payment.failed().transfer(),
+                        payment.failed().money(),
+                        no.leg(),
+                        Optional.of(no.denial().why())))
+                .toList();
     }
 }

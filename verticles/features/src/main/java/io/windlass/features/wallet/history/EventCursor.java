@@ -1,6 +1,9 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /**
@@ -28,5 +31,32 @@ public record EventCursor(Optional<EventCut> after, Optional<EventCut> end) {
 
     String text() {
         return after.orElseThrow().text() + BETWEEN + end.map(EventCut::text).orElseThrow();
+    }
+
+    /** The last event that was read in full, in the partition whose newest event is at {@code now}. */
+    long after(Moment now) {
+        return after.map(cut -> cut.sequence(now.partition())).orElse(now.sequence());
+    }
+
+    long end(Moment now) {
+        return end.map(cut -> cut.sequence(now.partition())).orElse(now.sequence());
+    }
+
+    /** The rows of an event that earlier pages have shown. */
+    int seenRows(int partition, long sequence) {
+        return after.filter(cut -> cut.sequence(partition) + 1 == sequence)
+                .map(cut -> cut.rows(partition))
+                .orElse(0);
+    }
+
+    /** Refuses a cursor that is ahead of the partition. */
+    Optional<Answer> refusal(Moment now) {
+        long newest = Math.max(after(now) + Math.min(1, seenRows(now.partition(), after(now) + 1)), end(now));
+        return newest <= now.sequence()
+                ? Optional.empty()
+                : Optional.of(new Malformed(
+                        Malformed.UNKNOWN_POSITION,
+                        HistoryFields.FROM_CUT.name(),
+                        "there is no event at " + now.position(newest) + " yet: the newest is " + now.position()));
     }
 }

@@ -32,7 +32,13 @@ public final class EventPage implements Plan<Wallets> {
     private final int limit;
     private final Form form;
     private final List<Document> page = new ArrayList<>();
+    private final PartReader reader;
     private int rounds;
+
+    /** Reads the next rows of all partitions. */
+    interface PartReader {
+        Step<Wallets, List<Part>> read(EventCursor place, int partitions);
+    }
 
     /**
      * Narrows a listing that looks for few events among many.
@@ -79,6 +85,16 @@ public final class EventPage implements Plan<Wallets> {
     }
 
     public EventPage(int tenant, EventCursor place, int limit, Form form) {
+        this(
+                tenant,
+                place,
+                limit,
+                form,
+                (at, partitions) -> Plan.readAll(partitions, new EventScan(tenant, at, limit, form)));
+    }
+
+    EventPage(int tenant, EventCursor place, int limit, Form form, PartReader reader) {
+        this.reader = reader;
         this.tenant = tenant;
         this.place = place;
         this.limit = limit;
@@ -92,8 +108,7 @@ public final class EventPage implements Plan<Wallets> {
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, new EventScan(tenant, place, limit, form))
-                .then(parts -> add(parts, partitions));
+        return reader.read(place, partitions).then(parts -> add(parts, partitions));
     }
 
     private Step<Wallets, Answer> add(List<Part> parts, int partitions) {

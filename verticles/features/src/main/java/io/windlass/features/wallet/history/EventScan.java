@@ -2,11 +2,12 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,21 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
 
     /** A row, and how many rows of its event end with it; 0 if it is the last. */
     record Placed(EventRow row, int count) {
+        /** The rows of one event that the tenant has not got yet. */
+        static List<Placed> of(List<EventRow> all, EventCursor place, int tenant) {
+            List<Placed> rows = new ArrayList<>();
+            for (int i = 0; i < all.size(); i++) {
+                EventRow row = all.get(i);
+                if (row.isFor(tenant)
+                        && i
+                                >= place.seenRows(
+                                        row.moment().partition(), row.moment().sequence())) {
+                    rows.add(new Placed(row, (i + 1) % all.size()));
+                }
+            }
+            return rows;
+        }
+
         Moment moment() {
             return row.moment();
         }
@@ -38,14 +54,11 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
         int partition = now.partition();
-        long after = place.after().map(cut -> cut.sequence(partition)).orElse(now.sequence());
-        long end = place.end().map(cut -> cut.sequence(partition)).orElse(now.sequence());
-        long newest = Math.max(after + Math.min(1, seenRows(partition)), end);
-        if (newest > now.sequence()) {
-            return new Finding.Found<>(new Malformed(
-                    Malformed.UNKNOWN_POSITION,
-                    HistoryFields.FROM_CUT.name(),
-                    "there is no event at " + now.position(newest) + " yet: the newest is " + now.position()));
+        long after = place.after(now);
+        long end = place.end(now);
+        Optional<Answer> refusal = place.refusal(now);
+        if (refusal.isPresent()) {
+            return new Finding.Found<>(refusal.get());
         }
         Optional<WalletAccount> account =
                 form.accountId().flatMap(id -> state.find(tenant, id)).filter(found -> found.lastSequence() > after);
@@ -53,10 +66,6 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
             return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end));
         }
         return new Finding.Traced<>(log -> read(own, log, account, after, end));
-    }
-
-    private int seenRows(int partition) {
-        return place.after().map(cut -> cut.rows(partition)).orElse(0);
     }
 
     /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
@@ -118,16 +127,12 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
                 : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
                         .orElseGet(() -> scan(log, first + 1, last, found));
         int partition = log.newest().partition();
+        found.removeIf(logged -> logged.moment().sequence() > last);
         return state -> {
             List<Placed> rows = new ArrayList<>();
-            for (LoggedEvents.Logged<Wallets> logged : found) {
-                long sequence = logged.moment().sequence();
-                List<EventRow> all = sequence > last ? List.of() : form.rows(logged, state);
-                for (int i = sequence == after + 1 ? seenRows(partition) : 0; i < all.size(); i++) {
-                    if (all.get(i).isFor(tenant)) {
-                        rows.add(new Placed(all.get(i), (i + 1) % all.size()));
-                    }
-                }
+            for (List<EventRow> all : state.reversals()
+                    .showing(() -> RowNotFetchedException.readEach(found, logged -> form.rows(logged, state)))) {
+                rows.addAll(Placed.of(all, place, tenant));
             }
             return Lookup.done(own, new Part(partition, rows, next > last ? end + 1 : next, end));
         };

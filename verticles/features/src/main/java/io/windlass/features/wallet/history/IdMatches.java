@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -37,7 +38,19 @@ final class IdMatches<T> {
     private int first;
 
     /** Either a single transfer, or a capture or group. */
-    record Match<T>(boolean hasMoved, Optional<T> single, Optional<Transaction> transaction) {}
+    record Match<T>(boolean hasMoved, Optional<T> single, Optional<Transaction> transaction) {
+        boolean isCapture() {
+            return transaction.filter(found -> !found.isGroup()).isPresent();
+        }
+
+        /** Whether it is a group that was refused for repeating a capture, and so no payment of its own. */
+        boolean isRepetition() {
+            return transaction
+                    .flatMap(Transaction::failure)
+                    .filter(no -> no.denial().why() == WalletRejection.IDEMPOTENCY_MISMATCH)
+                    .isPresent();
+        }
+    }
 
     /**
      * The findings of one partition.
@@ -87,16 +100,15 @@ final class IdMatches<T> {
         return first;
     }
 
-    /**
-     * Removes the next claim to follow; those of transfers and groups precede those of captures.
-     */
+    /** Removes the next claim to follow. That of a transfer or a group is of no use once its outcome was found. */
     Optional<IdClaim> takeClaim() {
+        claims.removeIf(claim -> !matches.isEmpty() && claim.scope().equals(sought.payer));
         return Optional.ofNullable(claims.pollFirst());
     }
 
-    /** Whether the claim is that of one among several captures with the id. */
-    boolean isAmbiguous(IdClaim claim) {
-        return isAmbiguous && !claim.scope().equals(sought.payer);
+    /** Whether captures of several holds have the id. */
+    boolean isAmbiguous() {
+        return isAmbiguous;
     }
 
     /** The payment; {@code isStriped} tells what the edge knows of its payer. */

@@ -1,11 +1,13 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,10 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * A partition's accounts with the others at an earlier event: their present balances, less what was
- * booked since. Each call of {@link #read} does a bounded part of that.
+ * A partition's accounts with the others at an earlier event: their balances at the next checkpoint, less what was
+ * booked in between. Each call of {@link #read} does a bounded part of that.
  */
 final class PastTransit {
     private static final int BOOKINGS_MAX = 5_000;
@@ -33,17 +36,13 @@ final class PastTransit {
 
     private final int tenant;
     private final Map<Currency, BigInteger> sums = new HashMap<>();
-    private final long lastEvent;
+    private long lastEvent;
     private long nextEvent;
 
     /** Begins with the balances at {@code now}. */
     PastTransit(int tenant, Wallets state, Moment now) {
         this.tenant = tenant;
-        state.crossings().forEachTransit(row -> {
-            if (row.tenant() == tenant) {
-                sums.merge(state.currency(row.currency()), row.balance(), BigInteger::add);
-            }
-        });
+        add(state, Transit::balance);
         // Without an account with another partition, no event has booked anything there.
         this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
     }
@@ -76,16 +75,42 @@ final class PastTransit {
      * Reads bookings after {@code sequence}; the result takes them back, on the partition's loop.
      */
     Consumer<Wallets> read(LoggedEvents<Wallets> log, long sequence) {
+        if (nextEvent == 0) {
+            return state -> rewind(state, sequence);
+        }
         List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
-        long next = Math.max(nextEvent, sequence + 1);
+        long next = nextEvent;
         long end = Math.min(lastEvent, next + EVENTS_MAX);
         while (next <= end && bookings.size() < BOOKINGS_MAX) {
-            next = log.readOn(next, BOOKINGS_MAX, type -> !BOOKINGS.contains(type), bookings::add);
+            next = log.readOn(
+                    next,
+                    (int) Math.min(BOOKINGS_MAX, end - next + 1),
+                    type -> !BOOKINGS.contains(type),
+                    bookings::add);
         }
         nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
         return state -> bookings.forEach(
                 logged -> Movement.posted(logged.event(), state).forEach(moved -> undo(moved, state)));
+    }
+
+    /** Goes back to the first checkpoint from {@code sequence} on. */
+    private void rewind(Wallets state, long sequence) {
+        long end = state.checkpoints().blockEnd(sequence);
+        if (end < lastEvent) {
+            sums.clear();
+            add(state, row -> state.checkpoints().transit(row, end));
+            lastEvent = end;
+        }
+        nextEvent = sequence + 1;
+    }
+
+    private void add(Wallets state, Function<Transit, BigInteger> balance) {
+        List<Transit> rows = new ArrayList<>();
+        state.crossings().forEachTransit(rows::add);
+        rows.removeIf(row -> row.tenant() != tenant);
+        RowNotFetchedException.readEach(
+                rows, row -> sums.merge(state.currency(row.currency()), balance.apply(row), BigInteger::add));
     }
 
     private void undo(Movement moved, Wallets state) {

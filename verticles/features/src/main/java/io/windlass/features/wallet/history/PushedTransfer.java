@@ -55,7 +55,8 @@ final class PushedTransfer implements PushedEvent<Wallets> {
             Note note = noted.cause().transfer().note();
             return note.original().isEmpty()
                     && note.valueDate().isEmpty()
-                    && note.holdId().isEmpty();
+                    && note.holdId().isEmpty()
+                    && note.reference().isEmpty();
         }
         return logged.event() instanceof Transferred;
     }

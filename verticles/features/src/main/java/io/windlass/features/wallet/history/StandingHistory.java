@@ -2,20 +2,31 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.ledger.Checkpoints;
+import io.windlass.features.wallet.ledger.Skips;
+import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.table.RowNotFetchedException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * Reconstructs an account's complete {@link Balances} after a given event. Plain transfers record
  * only the posted balance, so the other fields come from the latest earlier events that record
  * them.
  *
- * <p>Those events are rare. They are indexed lazily, in one scan of the log shared by all accounts.
+ * <p>The walk ends at a checkpoint. Events before the first one are indexed lazily, in one scan for all accounts.
  * Used on the worker that reads the log.
  */
 public final class StandingHistory {
@@ -65,16 +76,61 @@ public final class StandingHistory {
         }
     }
 
-    /**
-     * Returns the balances after {@code stop}; empty if indexing is unfinished and the call must be
-     * repeated.
-     */
-    Optional<Balances> after(Stop stop, AccountTrail trail, LoggedEvents<Wallets> log) {
+    /** An account with its newest event at some moment, and its balances after that. */
+    record Past(WalletAccount account, Stop stop, Balances standing) {}
+
+    /** Reads the accounts that were open at {@code sequence}, and goes on with them on the worker. */
+    static Function<Wallets, Finding<Wallets>> read(
+            LoggedEvents<Wallets> log,
+            Collection<WalletAccount> accounts,
+            long sequence,
+            Function<List<Past>, Finding.Trace<Wallets>> then) {
+        Map<WalletAccount, Stop> stops = new HashMap<>();
+        accounts.forEach(
+                account -> new AccountTrail(log, account).until(sequence).ifPresent(stop -> stops.put(account, stop)));
+        return state -> {
+            Checkpoints kept = state.checkpoints();
+            List<Past> drafts = RowNotFetchedException.readEach(
+                    stops.keySet(),
+                    account -> new Past(
+                            account,
+                            stops.get(account),
+                            kept.standing(
+                                    account.profile().handle(),
+                                    stops.get(account).version())));
+            return of(state).complete(drafts, kept.since(), then);
+        };
+    }
+
+    /** A draft has the balances of its last checkpoint, which counts if its event is after {@code since}. */
+    private Finding<Wallets> complete(
+            List<Past> drafts, long since, Function<List<Past>, Finding.Trace<Wallets>> then) {
+        return new Finding.Traced<>(log -> {
+            List<Past> all = new ArrayList<>();
+            for (Past draft : drafts) {
+                Optional<Balances> standing = after(draft, since, log);
+                if (standing.isEmpty()) {
+                    return state -> complete(drafts, since, then);
+                }
+                all.add(new Past(draft.account, draft.stop, standing.get()));
+            }
+            return then.apply(all).read(log);
+        });
+    }
+
+    /** Empty if indexing is unfinished and the call must be repeated. */
+    private Optional<Balances> after(Past draft, long since, LoggedEvents<Wallets> log) {
+        Stop stop = draft.stop;
+        AccountTrail trail = new AccountTrail(log, draft.account);
         Told told = new Told();
         Stop at = stop;
         for (int steps = 1; !told.isAll(at.step()); steps++) {
+            if (at.version() % Checkpoints.VERSIONS == 0 && at.sequence() > since) {
+                told.isAll(AccountStep.of(trail.handle(), 0, Skips.NONE, draft.standing));
+                break;
+            }
             if (steps > STEPS_MAX) {
-                read(log, at.sequence());
+                index(log, at.sequence());
                 if (at.sequence() < next) {
                     find(trail.handle(), at.sequence(), log, told);
                     break;
@@ -93,7 +149,7 @@ public final class StandingHistory {
     }
 
     /** Extends the index towards {@code until}, by about {@link #READ_MAX} events at most. */
-    private void read(LoggedEvents<Wallets> log, long until) {
+    private void index(LoggedEvents<Wallets> log, long until) {
         long end = next + READ_MAX;
         while (next <= until && next < end && !isFull()) {
             next = log.readOn(next, Integer.MAX_VALUE, StandingHistory::tellsPostedAlone, this::note);

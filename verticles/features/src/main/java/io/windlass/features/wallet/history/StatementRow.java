@@ -1,7 +1,9 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.holds.BranchPaid;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
@@ -106,6 +108,22 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
             out.text("description", note.description());
             out.number("leg", first.map(Movement::leg).orElse(0));
             WalletDocuments.textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
+            out.text("kind", kind(change, note));
+            WalletDocuments.textOrNull(out, "reference", note.reference());
         });
+    }
+
+    /** The business kind of a line, whichever protocol has posted it. */
+    private String kind(long change, Note note) {
+        if (logged.event() instanceof AccountEvent) {
+            return version == 1 ? "opening" : "change";
+        }
+        if (change == 0 && Movement.shares(logged.event()).isEmpty()) {
+            return "reservation";
+        }
+        if (note.original().isPresent()) {
+            return "reversal";
+        }
+        return !note.holdId().isEmpty() || logged.event() instanceof BranchPaid ? "capture" : "transfer";
     }
 }

@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A capture or a group as one of its events tells it, or a transfer that was refused.
+ * The record of a payment, be it a transfer, a capture or a group: its legs, its state and its reversed sums.
  *
  * @param scope the scope of its id
  * @param head its first leg, with its note
@@ -162,9 +162,27 @@ public record Transaction(
             failure.ifPresent(no -> out.text("code", no.denial().why().code()));
             if (isGroup) {
                 failure.ifPresent(no -> out.number("leg", no.leg()));
-                out.list("legs", rows);
             }
+            out.list("legs", rows);
         });
+    }
+
+    /** Renders a single transfer for a reader of its payer. */
+    public Document document() {
+        return document(
+                head.transfer.from().text(), Principal.unrestricted(Principal.Kind.ANONYMOUS, head.transfer.tenant()));
+    }
+
+    /** A single transfer in any state, with its reversals. */
+    public static Transaction ofTransfer(TransferEvent event, Wallets state, Moment moment) {
+        Transfer transfer = event.transfer(state);
+        Transaction found = of(event, state, moment)
+                .orElseGet(() ->
+                        single(transfer.from().name(), transfer, Optional.empty(), !event.hasMoved(), state, moment));
+        return found.hasMoved()
+                ? found.with(List.of(new Part(
+                        transfer, 0, found.head.money, state.reversals().of(transfer))))
+                : found;
     }
 
     /** The transaction that an event begins or ends; empty for a transfer that was not refused. */

@@ -1,10 +1,12 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
@@ -14,6 +16,7 @@ import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +27,8 @@ import java.util.function.IntPredicate;
 public final class TransferList {
     private static final Field<String> ID =
             Field.optionalQuery("transaction_id", WalletFields.TRANSACTION_ID.type(), "t-1");
+    private static final Field<String> REFERENCE =
+            Field.optionalQuery("reference", WalletFields.REFERENCE.type(), WalletFields.REFERENCE.example());
     private static final Field<String> STATUS = Field.optionalQuery(
             "status", FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), Function.identity()), "SUCCEEDED");
 
@@ -34,7 +39,8 @@ public final class TransferList {
             HistoryFields.FROM,
             HistoryFields.TO,
             HistoryFields.LIMIT,
-            HistoryFields.EVENTS_CURSOR);
+            HistoryFields.EVENTS_CURSOR,
+            REFERENCE);
 
     /** A page looks at up to five million events of each partition. */
     private static final int ROUNDS_MAX = 25;
@@ -49,14 +55,50 @@ public final class TransferList {
         }
         Optional<String> account = request.find(HistoryFields.ACCOUNT);
         Optional<Id128> id = request.find(ID).map(text -> CommandId.of(text).value());
+        Optional<String> reference = request.find(REFERENCE);
+        boolean isKeyed = id.isPresent() || reference.isPresent();
         EventSelection wanted =
-                new EventSelection(Set.of(), names(request.find(STATUS), account.isPresent() && id.isEmpty()));
-        EventPage.Form form = new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
-        return Read.good(new EventPage(
-                request.tenant(),
-                EventCursor.of(request, new EventCursor(EventCut.BEGINNING, Optional.empty())),
-                HistoryFields.limit(request),
-                form));
+                new EventSelection(Set.of(), names(request.find(STATUS), account.isPresent() && !isKeyed));
+        Transfers form = new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
+        int tenant = request.tenant();
+        int limit = HistoryFields.limit(request);
+        EventCursor first = EventCursor.of(request, new EventCursor(EventCut.BEGINNING, Optional.empty()));
+        if (!isKeyed || !request.writes(ArchivalCommand.FORMAT)) {
+            return reference.isPresent()
+                    ? WalletFields.tooNew(REFERENCE)
+                    : Read.good(new EventPage(tenant, first, limit, form));
+        }
+        EventPage.PartReader reader = (place, partitions) -> Plan.readAll(partitions, new PaymentLookup(tenant, reference, id, place, limit))
+.then(parts -> reference.isPresent() || parts.stream().anyMatch(PaymentLookup.Part::isKnown) ? rows(parts, form, place, tenant) : scanOlder(parts, new EventScan(tenant, place, limit, form)));
+return Read.good(new EventPage(tenant, first, limit, form, reader));
+}
+
+private static Plan.Step<Wallets, List<EventScan.Part>> rows(List<PaymentLookup.Part> parts, Transfers form, EventCursor place, int tenant) {
+return Plan.each(parts, part -> withLegs(part, parts.get(0).partition()).map(hits -> {
+List<EventScan.Placed> rows = new ArrayList<>();
+hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
+return new EventScan.Part(part.partition(), rows, part.next(), part.end());
+}));
+}
+
+/** Earlier formats have no {@link PaymentIndex}, so an unknown id may still be in their part of the log. */
+private static Plan.Step<Wallets, List<EventScan.Part>> scanOlder(List<PaymentLookup.Part> parts, EventScan scan) {
+EventCut end = EventCut.BEGINNING;
+for (PaymentLookup.Part part : parts) { end = end.with(part.partition(), part.indexedAfter()); }
+EventCursor older = new EventCursor(scan.place().after(), Optional.of(end));
+return Plan.readAll(parts.size(), new EventScan(scan.tenant(), older, scan.limit(), scan.form()));
+}
+
+    private static Plan.Step<Wallets, List<PaymentLookup.Hit>> withLegs(PaymentLookup.Part part, int first) {
+        List<PaymentLookup.Hit> hits = new ArrayList<>(part.hits());
+        List<PaymentLookup.Hit> spread =
+                hits.stream().filter(hit -> !hit.payment().confirms().isEmpty()).toList();
+        hits.removeAll(spread);
+        return Plan.each(
+                        spread,
+                        hit -> TransferSearch.readLegs(hit.payment(), first)
+                                .map(whole -> hits.add(new PaymentLookup.Hit(hit.place(), whole))))
+                .map(added -> hits);
     }
 
     private record Transfers(EventSelection wanted, Optional<String> account, EventPage.Search search)
@@ -79,7 +121,19 @@ public final class TransferList {
         @Override
         public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
             return wanted.business(event, account, state).stream()
-                    .map(one -> row(one, event.moment()))
+                    .map(one -> row(one, event.moment(), event.moment()))
+                    .toList();
+        }
+
+        List<EventRow> rowsOf(PaymentLookup.Hit hit) {
+            Moment ended = hit.payment().moment();
+            if (ended.timeNanos() < search.fromNanos() || ended.timeNanos() >= search.toNanos()) {
+                return List.of();
+            }
+            return BusinessEvents.ofPayment(hit.payment()).stream()
+                    .filter(one -> wanted.business().contains(one.name())
+                            && account.map(one.subjects()::contains).orElse(true))
+                    .map(one -> row(one, hit.place(), ended))
                     .toList();
         }
     }
@@ -93,8 +147,8 @@ public final class TransferList {
                 status.equals(Optional.of("REJECTED")) ? EventNames.TRANSFER_REJECTED : EventNames.TRANSFER_SUCCEEDED);
     }
 
-    private static EventRow row(BusinessEvent event, Moment moment) {
-        return new EventRow(Optional.of(event.tenant()), moment, false, out -> {
+    private static EventRow row(BusinessEvent event, Moment place, Moment moment) {
+        return new EventRow(Optional.of(event.tenant()), place, false, out -> {
             event.data().write(out);
             WalletDocuments.moment(out, moment);
         });

@@ -13,6 +13,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -73,37 +74,53 @@ public final class TransferSearch<T> implements Plan<Wallets> {
     }
 
     private Step<Wallets, Answer> found(List<IdMatches.Match<T>> all, int partitions) {
+        Optional<IdClaim> claim = matches.takeClaim();
+        if (claim.isPresent()) {
+            return matches.byClaim(claim.get()).then(more -> found(more, partitions));
+        }
+        List<IdMatches.Match<T>> meant = all.stream()
+                .filter(match -> wanted.mayBe(match.isCapture()))
+                .filter(match -> all.size() == 1 || !isRuledOut(match))
+                .toList();
+        if (meant.isEmpty()) {
+            return Plan.refuse(WantedPayment.NOT_FOUND);
+        }
+        if (meant.stream().anyMatch(IdMatches.Match::isCapture) && (meant.size() > 1 || matches.isAmbiguous())) {
+            return Plan.refuse(meant.size() > 1 ? WantedPayment.SEVERAL_KINDS : WantedPayment.SEVERAL_HOLDS);
+        }
         List<IdMatches.Match<T>> moved =
-                all.stream().filter(IdMatches.Match::hasMoved).toList();
+                meant.stream().filter(IdMatches.Match::hasMoved).toList();
         if (moved.size() > 1) {
             return Plan.refuse(WantedPayment.SEVERAL_RECEIVERS);
         }
-        if (!all.isEmpty()) {
-            IdMatches.Match<T> match = moved.isEmpty() ? all.get(0) : moved.get(0);
-            return match.transaction().isEmpty()
-                    ? single.apply(match.single().orElseThrow())
-                    : readLegs(match.transaction().get(), partitions).then(whole.orElseThrow());
-        }
-        Optional<IdClaim> claim = matches.takeClaim();
-        if (claim.isEmpty()) {
-            return Plan.refuse(WantedPayment.NOT_FOUND);
-        }
-        if (matches.isAmbiguous(claim.get())) {
-            return Plan.refuse(WantedPayment.SEVERAL_HOLDS);
-        }
-        return matches.byClaim(claim.get()).then(more -> found(more, partitions));
+        IdMatches.Match<T> match = moved.isEmpty() ? meant.get(0) : moved.get(0);
+        return match.transaction().isEmpty()
+                ? single.apply(match.single().orElseThrow())
+                : readLegs(match.transaction().get(), matches.first())
+                        .then(found -> readReversals(found, partitions))
+                        .then(whole.orElseThrow());
     }
 
-    private Step<Wallets, Transaction> readLegs(Transaction found, int partitions) {
+    private boolean isRuledOut(IdMatches.Match<T> match) {
+        if (!match.isCapture()) {
+            return match.isRepetition();
+        }
+        String receiver =
+                match.transaction().orElseThrow().head().transfer().to().text();
+        return !matches.isAmbiguous() && !wanted.to().orElse(receiver).equals(receiver);
+    }
+
+    /** Adds the legs that other events have; {@code first} is the number of the lowest partition. */
+    static Step<Wallets, Transaction> readLegs(Transaction found, int first) {
         if (!found.hasMoved()) {
             return Plan.done(found);
         }
-        IntStream indexes = found.confirms().stream().mapToInt(at -> at.partition() - matches.first());
+        IntStream indexes = found.confirms().stream().mapToInt(at -> at.partition() - first);
         return Plan.readEach(indexes, index -> new ReadLegs(found.confirms()))
                 .map(parts -> Stream.concat(
                                 found.legs().stream(), parts.stream().flatMap(List::stream))
                         .toList())
-                .then(legs -> readReversals(found.with(legs), partitions));
+                .map(found::with);
     }
 
     private record ReadLegs(List<Moment> confirms) implements Lookup<Wallets, List<Transaction.Part>> {
@@ -138,6 +155,9 @@ public final class TransferSearch<T> implements Plan<Wallets> {
 
     /** Only the partition that pays the reversals of a leg has their row. */
     private Step<Wallets, Transaction> readReversals(Transaction found, int partitions) {
+        if (!found.hasMoved()) {
+            return Plan.done(found);
+        }
         List<Transaction.Part> legs = new ArrayList<>(found.legs());
         Consumer<List<Reversal>> keep = reversals -> {
             for (int i = 0; i < legs.size(); i++) {
@@ -157,7 +177,7 @@ public final class TransferSearch<T> implements Plan<Wallets> {
     private record ReadReversals(List<Id128> keys) implements RowLookup<Wallets, List<Reversal>> {
         @Override
         public List<Reversal> read(Wallets state, Moment now) {
-            return keys.stream().map(state.reversals()::ofPart).toList();
+            return RowNotFetchedException.readEach(keys, state.reversals()::ofPart);
         }
     }
 }

@@ -12,9 +12,11 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -23,16 +25,41 @@ import java.util.function.Predicate;
  * @param to chooses among the transfers that format 2 has made under one id of a striped payer
  * @param hold the hold, if a capture is meant
  */
-public record WantedPayment(Request request, String from, CommandId id, Optional<String> to, Optional<String> hold) {
+public record WantedPayment(
+        Request request, String from, CommandId id, Optional<String> to, Optional<String> hold, Optional<String> kind) {
+    private static final String TRANSFER = "transfer";
+    private static final String CAPTURE = "capture";
+
+    /** Chooses between a capture and a transfer or group with the same id. */
+    public static final Field<String> KIND =
+            Field.optional("kind", FieldTypes.choice(List.of(TRANSFER, CAPTURE), Function.identity()), TRANSFER);
+
+    private static final Field<String> KIND_QUERY = Field.optionalQuery(KIND.name(), KIND.type(), TRANSFER);
+
     /** The fields of a read by id. */
     public static final List<Field<?>> FIELDS = List.of(
-            WalletFields.TRANSFER_ID, WalletFields.FROM_QUERY, WalletFields.TO_QUERY, WalletFields.CAPTURED_QUERY);
+            WalletFields.TRANSFER_ID,
+            WalletFields.FROM_QUERY,
+            WalletFields.TO_QUERY,
+            WalletFields.CAPTURED_QUERY,
+            KIND_QUERY);
 
     static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
     static final Answer SEVERAL_RECEIVERS =
             invalid(WalletFields.TO, "the striped account has paid several accounts under this id");
     static final Answer SEVERAL_HOLDS =
             invalid(WalletFields.CAPTURED, "captures of several holds of the account have this id");
+
+    static final Answer SEVERAL_KINDS = invalid(KIND, "a capture and a transfer of the account have this id");
+
+    /** The payment of a request with {@link #KIND}. */
+    public WantedPayment(Request request, String from, CommandId id, Optional<String> to, Optional<String> hold) {
+        this(request, from, id, to, hold, request.find(KIND));
+    }
+
+    boolean mayBe(boolean isCapture) {
+        return kind.map((isCapture ? CAPTURE : TRANSFER)::equals).orElse(true);
+    }
 
     /** Reads a request with {@link #FIELDS}. */
     static WantedPayment of(Request request) {
@@ -41,7 +68,8 @@ public record WantedPayment(Request request, String from, CommandId id, Optional
                 request.get(WalletFields.FROM_QUERY),
                 CommandId.of(request.get(WalletFields.TRANSFER_ID)),
                 request.find(WalletFields.TO_QUERY),
-                request.find(WalletFields.CAPTURED_QUERY));
+                request.find(WalletFields.CAPTURED_QUERY),
+                request.find(KIND_QUERY));
     }
 
     Id128 payer() {

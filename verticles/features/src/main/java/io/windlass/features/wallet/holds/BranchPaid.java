@@ -27,7 +27,7 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to) implements Wal
         int coordinator = ChannelAddress.partition(cause.arrival().from());
         state.channels().receive(cause.arrival());
         state.post(to, moment.sequence());
-        state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid());
+        state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid(), moment);
         TccGroups.of(state).expect(cause.id(), rest);
     }
 

@@ -89,6 +89,10 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
         if (begun != 0) {
             return new Outcome.Recalled<>(begun);
         }
+        long asLeg = this instanceof CaptureHold ? CaptureIds.usedAsLeg(state, key, id()) : 0;
+        if (asLeg != 0) {
+            return new Outcome.Recalled<>(asLeg);
+        }
         Optional<Hold> hold = Holds.of(state).find(key);
         if (hold.isEmpty()) {
             WalletRejection why = Holds.of(state).absence(key);

@@ -56,7 +56,7 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     private static final int LEGS_BYTES_MAX = 60_000;
 
     /** The first leg as requested, under the id of the group. */
-    Transfer first() {
+    public Transfer first() {
         return legs.get(0).transfer(id, tenant).with(note());
     }
 
@@ -148,13 +148,19 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     }
 
     private Outcome<Wallets> decideNew(Wallets state, Moment moment) {
+        for (HoldLeg leg : legs) {
+            long capture = CaptureIds.usedAlone(state, tenant, id, leg);
+            if (capture != 0) {
+                return new Outcome.Recalled<>(capture);
+            }
+        }
         LegRun run = LegRun.trying(state, tenant, id, moment);
         Optional<FailedLeg> failure = run.pay(paidIn(coordinator()));
         if (failure.isPresent()) {
             return Outcome.logged(new HoldGroupEvent.HoldGroupRefused(this, failure.get()));
         }
         if (otherPayers().isEmpty() && run.owed().isEmpty()) {
-            return Outcome.logged(new HoldGroupEvent.HoldGroupMoved(this, run.applied()));
+            return claiming(state, new HoldGroupEvent.HoldGroupMoved(this, run.applied()));
         }
         Sink stored = new Sink(LEG_BYTES);
         legs.forEach(leg -> leg.write(stored));
@@ -162,7 +168,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
             return GroupTransfer.tooLong();
         }
         return backlog(state)
-                .orElseGet(() -> Outcome.logged(new HoldGroupEvent.HoldGroupBegun(this, run.first(), run.reserved())));
+                .orElseGet(() -> claiming(state, new HoldGroupEvent.HoldGroupBegun(this, run.first(), run.reserved())));
+    }
+
+    private Outcome<Wallets> claiming(Wallets state, Event<Wallets> event) {
+        return CaptureIds.claiming(event, state, tenant, id, legs, coordinator());
     }
 
     /** Refuses the group for now if the channel to one of its partitions is full. */

@@ -146,7 +146,7 @@ public final class Holds {
         }
         OpenGroup.Id id = hold.id().group();
         Hold.Terms terms = hold.terms();
-        wallets.crossings().book(hold.partition(), terms.tenant(), terms.currency(), paid);
+        wallets.crossings().book(hold.partition(), terms.tenant(), terms.currency(), paid, moment);
         wallets.channels()
                 .send(
                         moment,

@@ -141,6 +141,9 @@ final class LegRun {
 
     /** Captures or voids. */
     private Optional<Denial> end(HoldLeg leg) {
+        if (isChecked && CaptureIds.usedAlone(state, tenant, id, leg) != 0) {
+            return deny(WalletRejection.IDEMPOTENCY_MISMATCH);
+        }
         Hold.Id key = leg.holdKey(tenant);
         if (!holds.containsKey(key)) {
             Optional<Hold> found = isChecked

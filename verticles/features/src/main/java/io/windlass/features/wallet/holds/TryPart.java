@@ -21,7 +21,15 @@ public record TryPart(Arrival arrival, GroupPart part) implements WalletCommand,
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         LegRun run = LegRun.trying(state, part.tenant(), part.groupId(), moment);
         Optional<FailedLeg> failure = run.run(part);
-        return Outcome.logged(new PartTried(this, failure, failure.isPresent() ? LegsReserved.NONE : run.reserved()));
+        return failure.isPresent()
+                ? Outcome.logged(new PartTried(this, failure, LegsReserved.NONE))
+                : CaptureIds.claiming(
+                        new PartTried(this, failure, run.reserved()),
+                        state,
+                        part.tenant(),
+                        part.groupId(),
+                        part.legs(),
+                        moment.partition());
     }
 
     @Override

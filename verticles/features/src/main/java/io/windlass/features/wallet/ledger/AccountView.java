@@ -78,7 +78,7 @@ public record AccountView(RowCursor row) {
         return row.word(AccountRow.VERSION);
     }
 
-    private long overdraftLimit() {
+    long overdraftLimit() {
         return row.word(AccountRow.OVERDRAFT_LIMIT);
     }
 

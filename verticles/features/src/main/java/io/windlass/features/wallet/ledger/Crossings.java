@@ -8,6 +8,7 @@ import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -32,8 +33,10 @@ public final class Crossings {
     private final RunPeers runs;
     private final Rows<Transit> transits;
     private final Channels channels;
+    private final Checkpoints checkpoints;
 
-    Crossings(TableSource source) {
+    Crossings(TableSource source, Checkpoints checkpoints) {
+        this.checkpoints = checkpoints;
         this.transits = source.rows(Transit.ROWS);
         this.channels = CHANNELS.in(source);
         this.runs = new RunPeers(source, RUNS);
@@ -60,13 +63,16 @@ public final class Crossings {
     }
 
     /** Books what is owed to another partition, or by it if the amount is negative. */
-    public void book(int partition, Transfer transfer, long amount) {
-        book(partition, transfer.tenant(), transfer.currency(), amount);
+    public void book(int partition, Transfer transfer, long amount, Moment moment) {
+        book(partition, transfer.tenant(), transfer.currency(), amount, moment);
     }
 
-    public void book(int partition, int tenant, int currency, long amount) {
+    public void book(int partition, int tenant, int currency, long amount, Moment moment) {
         Transit empty = Transit.empty(partition, tenant, currency);
-        transits.put(transits.find(empty.key()).orElse(empty).plus(amount));
+        Key key = empty.key();
+        Transit before = transits.find(key).orElse(empty);
+        checkpoints.keepTransit(key, before, moment.sequence());
+        transits.put(before.plus(amount));
     }
 
     /**

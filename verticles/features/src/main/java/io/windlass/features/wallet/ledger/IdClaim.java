@@ -24,7 +24,9 @@ public record IdClaim(Id128 scope, Id128 id, Id128 owner, int partition) {
         /** The groups whose lowest payer it is; the first claim here wins a race between them. */
         GROUPS(3),
         /** Marks a striped account all of whose ids were claimed. */
-        COMPLETE(4);
+        COMPLETE(4),
+        /** Of a hold: the ids of the groups that capture it. */
+        CAPTURING_GROUPS(5);
 
         private final long mask;
 

@@ -6,6 +6,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import java.time.DateTimeException;
@@ -18,7 +19,8 @@ import java.util.Optional;
  *
  * <pre>
  *  description text | metadata | flags u8 (1 = reverses an amount, 2 = the remainder, 4 = details,
- *  8 = part) | [flags u8 | id 16 | [id text] | amount u64 | [part 16]] | [day u32 | hold text]
+ *  8 = part, 16 = reference) | [flags u8 | id 16 | [id text] | amount u64 | [part 16]]
+ *  | [day u32 | hold text | [reference text]]
  * </pre>
  *
  * <p>Format 2 has no details and no part. Its logged requests keep their outcome when they are replayed.
@@ -39,6 +41,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     private static final int REST = 2;
     private static final int DETAILS = 4;
     private static final int PART = 8;
+    private static final int REFERENCE = 16;
     private static final int NO_DAY = Integer.MIN_VALUE;
     private static final int DATE_CHARS = 10;
 
@@ -63,7 +66,14 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
      * @param valueDate the date of the journal's entry, if it is not that of the booking
      * @param holdId the hold that the money comes from; empty if there is none
      */
-    public record Details(Optional<LocalDate> valueDate, String holdId) {}
+    public record Details(
+            Optional<LocalDate> valueDate,
+            String holdId,
+            @Since(4) Optional<String> reference) {
+        public Details(Optional<LocalDate> valueDate, String holdId) {
+            this(valueDate, holdId, Optional.empty());
+        }
+    }
 
     /** A note without details. */
     public Note(String description, Metadata metadata, Optional<Original> original) {
@@ -104,7 +114,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
 
     /** Whether the client has written anything into it. */
     public boolean hasText() {
-        return !description.isEmpty() || !metadata.isEmpty();
+        return !description.isEmpty() || !metadata.isEmpty() || reference().isPresent();
     }
 
     public boolean hasDetails() {
@@ -113,12 +123,12 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
 
     /** Returns a copy with details and this value date. */
     public Note dated(Optional<LocalDate> day) {
-        return new Note(description, metadata, original, Optional.of(new Details(day, holdId())));
+        return new Note(description, metadata, original, Optional.of(new Details(day, holdId(), reference())));
     }
 
     /** Returns a copy with details, for money that the hold {@code holdId} pays. */
     public Note paidBy(String holdId) {
-        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId)));
+        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId, reference())));
     }
 
     /** Returns a copy that reverses {@code reversed}. */
@@ -129,6 +139,19 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     /** Completes the note of a leg with the texts of its {@code group}. */
     public Note within(Note group) {
         return group.hasDetails() ? group.reversing(original).paidBy(holdId()) : this;
+    }
+
+    /** Returns a copy with the reference of a request, if that has one. */
+    public Note referenced(Request request) {
+        Optional<String> reference = request.find(WalletFields.REFERENCE);
+        return reference.isEmpty()
+                ? this
+                : new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId(), reference)));
+    }
+
+    /** The client's text that finds the payment. */
+    public Optional<String> reference() {
+        return details.flatMap(Details::reference);
     }
 
     /** The id of the hold that has paid; empty if there is none. */
@@ -164,6 +187,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         if (!original.map(Original::id).equals(first.original.map(Original::id))) {
             differs.add("transfer_id");
         }
+        differs.compare("reference", reference(), first.reference());
         if (hasDetails() && (first.hasDetails() || valueDate().isPresent())) {
             differs.compare("value_date", valueDate(), first.valueDate());
         }
@@ -175,7 +199,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         metadata.write(sink);
         int reversed = original.map(one -> (one.isRest ? REST : AMOUNT) | (one.part.isPresent() ? PART : 0))
                 .orElse(0);
-        sink.u8(reversed | (hasDetails() ? DETAILS : 0));
+        sink.u8(reversed | (hasDetails() ? DETAILS : 0) | (reference().isPresent() ? REFERENCE : 0));
         original.ifPresent(one -> {
             Transfer.write(one.id, 0, sink);
             sink.u64(one.amount);
@@ -184,6 +208,9 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         details.ifPresent(more -> sink.u32(
                         more.valueDate.map(day -> (int) day.toEpochDay()).orElse(NO_DAY))
                 .text(more.holdId));
+        if (reference().isPresent()) {
+            sink.text(reference().orElseThrow());
+        }
     }
 
     /** Reads what {@link #write} wrote. */
@@ -199,7 +226,9 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         Optional<LocalDate> day = Optional.of(source.u32())
                 .filter(number -> number != NO_DAY)
                 .map(number -> LocalDate.ofEpochDay(number));
-        return new Note(description, metadata, original, Optional.of(new Details(day, source.text())));
+        Details details = new Details(
+                day, source.text(), (flags & REFERENCE) == 0 ? Optional.empty() : Optional.of(source.text()));
+        return new Note(description, metadata, original, Optional.of(details));
     }
 
     private static Original original(int flags, Source source) {

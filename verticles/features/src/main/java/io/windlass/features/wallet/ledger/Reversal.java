@@ -1,10 +1,13 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.CommandId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The reversed part of a transfer.
@@ -28,7 +31,7 @@ public record Reversal(Id id, long amount, List<Part> newest) {
      * @param account the name hash of its source account
      * @param transfer its id
      */
-    record Id(Id128 account, Id128 transfer) {
+    public record Id(Id128 account, Id128 transfer) {
         /** The id of the transfer that {@code reversal} reverses. */
         static Id of(Transfer reversal, Note.Original original) {
             return original.part()
@@ -67,5 +70,30 @@ public record Reversal(Id id, long amount, List<Part> newest) {
                 id,
                 amount - reversal.amount(),
                 newest.stream().filter(part -> !part.id.equals(reversal.id())).toList());
+    }
+
+    /** Adds the changes since this sum was archived. A negative part undoes an archived one. */
+    Reversal followedBy(Reversal changes) {
+        Reversal sum = this;
+        for (Part part : changes.newest) {
+            sum = part.amount < 0 ? sum.minus(part) : sum.plus(part);
+        }
+        return new Reversal(id, amount + changes.amount, sum.newest);
+    }
+
+    /** The entry of an archived sum. */
+    Sink encode() {
+        Sink sink = new Sink(0).u64(amount).u8(newest.size());
+        newest.forEach(part -> sink.u128(part.id.value()).text(part.id.text()).u64(part.amount));
+        return sink;
+    }
+
+    static Reversal decode(Id id, Source source) {
+        return new Reversal(
+                id,
+                source.u64(),
+                Stream.generate(() -> new Part(new CommandId(source.u128(), source.text()), source.u64()))
+                        .limit(source.u8())
+                        .toList());
     }
 }

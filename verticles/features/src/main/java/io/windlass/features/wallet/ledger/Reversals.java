@@ -1,16 +1,42 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.table.AgeingLists;
+import io.windlass.kernel.table.RowNotFetchedException;
 import io.windlass.kernel.table.TableSource;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Tracks the reversed amounts of transfers from and to a partition's accounts. */
+/**
+ * Tracks the reversed amounts of transfers from and to a partition's accounts. A sum is the last entry of its list in
+ * {@link Wallets#lists}, plus a row with the changes since. Events change only the row, so they need no file.
+ */
 public final class Reversals {
+    /** The number of rows in a table at which all of them are archived. */
+    private static final int ROWS_MAX = 256;
+
+    private static final int DUE_MAX = 8_192;
+    private static final int BATCH_ROWS = 128;
+    private static final int BATCH_BYTES = 40_000;
+
     private final Records<Reversal.Id, Reversal> given;
     private final Records<Reversal.Id, Reversal> taken;
 
-    Reversals(TableSource source) {
+    private final AgeingLists lists;
+    private boolean isShown;
+
+    /** A sum with its index in its list. */
+    public record Total(long index, Reversal sum) {}
+
+    Reversals(TableSource source, AgeingLists lists) {
+        this.lists = lists;
         this.given = Reversal.GIVEN.in(source);
         this.taken = Reversal.TAKEN.in(source);
     }
@@ -30,7 +56,7 @@ public final class Reversals {
     private long rest(Transfer reversal) {
         Note.Original original = reversal.note().original().orElseThrow();
         Reversal.Id id = Reversal.Id.of(reversal, original);
-        return original.amount() - given.find(id).map(Reversal::amount).orElse(0L);
+        return original.amount() - sum(false, id).amount();
     }
 
     /** Records an outgoing transfer if it is a reversal. */
@@ -52,8 +78,7 @@ public final class Reversals {
 
     /** The reversals of a capture or a leg that this partition has paid. */
     public Reversal ofPart(Id128 part) {
-        Reversal.Id id = Reversal.Id.of(part);
-        return given.find(id).orElseGet(() -> Reversal.none(id));
+        return sum(false, Reversal.Id.of(part));
     }
 
     /** Records the reversal of a leg by a group, or undoes that. */
@@ -61,7 +86,7 @@ public final class Reversals {
         book(given, Reversal.Id.of(part), reversal, isUndone);
     }
 
-    private static void book(Records<Reversal.Id, Reversal> rows, Transfer transfer, boolean isUndone) {
+    private void book(Records<Reversal.Id, Reversal> rows, Transfer transfer, boolean isUndone) {
         transfer.note()
                 .original()
                 .ifPresent(original -> book(
@@ -71,11 +96,15 @@ public final class Reversals {
                         isUndone));
     }
 
-    private static void book(
-            Records<Reversal.Id, Reversal> rows, Reversal.Id id, Reversal.Part part, boolean isUndone) {
+    private void book(Records<Reversal.Id, Reversal> rows, Reversal.Id id, Reversal.Part part, boolean isUndone) {
         Reversal row = rows.find(id).orElseGet(() -> Reversal.none(id));
+        // Without lists, rows keep the bytes of format 3.
+        boolean isWhole = lists.isEmpty();
         Reversal next = isUndone ? row.minus(part) : row.plus(part);
-        if (next.amount() == 0) {
+        if (isUndone && !isWhole && !row.newest().contains(part)) {
+            next = row.plus(new Reversal.Part(part.id(), -part.amount()));
+        }
+        if (next.amount() == 0 && (isWhole || next.newest().isEmpty())) {
             rows.remove(id);
         } else {
             rows.put(next);
@@ -83,8 +112,76 @@ public final class Reversals {
     }
 
     /** The part of a transfer that its source has got back. */
-    Reversal of(Transfer transfer) {
+    public Reversal of(Transfer transfer) {
         Reversal.Id id = new Reversal.Id(transfer.from().name(), transfer.id().value());
-        return taken.find(id).or(() -> given.find(id)).orElseGet(() -> Reversal.none(id));
+        Reversal received = sum(true, id);
+        return received.amount() == 0 ? sum(false, id) : received;
+    }
+
+    /** Runs a question in which events show later reversals. Streams and exports cannot wait for files. */
+    public <T> T showing(Supplier<T> question) {
+        isShown = true;
+        try {
+            return question.get();
+        } finally {
+            isShown = false;
+        }
+    }
+
+    Reversal shown(Transfer transfer) {
+        return isShown ? of(transfer) : WalletDocuments.NOTHING;
+    }
+
+    private Reversal sum(boolean isTaken, Reversal.Id id) {
+        Reversal archived = lists.last(name(isTaken, id))
+                .map(entry -> Reversal.decode(id, entry.bytes()))
+                .orElseGet(() -> Reversal.none(id));
+        return rows(isTaken).find(id).map(archived::followedBy).orElse(archived);
+    }
+
+    /** The commands that empty the tables. Reads committed rows only. */
+    Stream<Command<Wallets>> due() {
+        return Stream.of(false, true)
+                .filter(isTaken -> rows(isTaken).count() >= ROWS_MAX)
+                .flatMap(this::batches);
+    }
+
+    private Stream<Command<Wallets>> batches(boolean isTaken) {
+        int count = (int) Math.min(DUE_MAX, rows(isTaken).count());
+        return IntStream.iterate(0, from -> from < count, from -> from + BATCH_ROWS)
+                .mapToObj(from -> new ArchivalCommand.ArchiveReversals(
+                        isTaken,
+                        IntStream.range(from, Math.min(count, from + BATCH_ROWS))
+                                .mapToObj(row -> rows(isTaken).at(row).id())
+                                .toList()));
+    }
+
+    List<Total> totals(ArchivalCommand.ArchiveReversals command) {
+        boolean isTaken = command.isTaken();
+        List<Total> totals = RowNotFetchedException.readEach(
+                command.ids().stream().filter(rows(isTaken)::contains).toList(),
+                id -> new Total(lists.size(name(isTaken, id)), sum(isTaken, id)));
+        int count = 0;
+        for (int bytes = 0; count < totals.size() && bytes < BATCH_BYTES; count++) {
+            bytes += totals.get(count).sum.encode().length();
+        }
+        return List.copyOf(totals.subList(0, count));
+    }
+
+    void archive(boolean isTaken, Total total, long sequence) {
+        lists.add(name(isTaken, total.sum.id()), total.index, total.sum.encode(), sequence);
+        rows(isTaken).remove(total.sum.id());
+    }
+
+    private Records<Reversal.Id, Reversal> rows(boolean isTaken) {
+        return isTaken ? taken : given;
+    }
+
+    private static Id128 name(boolean isTaken, Reversal.Id id) {
+        return Hashes.sha256Of128(new Sink(0)
+                .text(isTaken ? "taken" : "given")
+                .u128(id.account())
+                .u128(id.transfer())
+                .toBytes());
     }
 }

@@ -61,7 +61,7 @@ public final class WalletDocuments {
     /** Renders a successful transfer with its reversals. */
     public static Document succeeded(Transfer transfer, Wallets state, Moment moment) {
         Currency money = state.currency(transfer.currency());
-        Reversal reversal = state.reversals().of(transfer);
+        Reversal reversal = state.reversals().shown(transfer);
         return transfer(transfer, "SUCCEEDED", money, moment, reversal, out -> {});
     }
 
@@ -106,6 +106,7 @@ public final class WalletDocuments {
         out.object("metadata", note.metadata());
         textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
         textOrNull(out, "hold_id", Optional.of(note.holdId()).filter(id -> !id.isEmpty()));
+        note.reference().ifPresent(text -> out.text("reference", text));
     }
 
     public static void textOrNull(DocumentWriter out, String name, Optional<String> text) {

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -58,6 +59,7 @@ public final class WalletFields {
     public static final Field<String> TRANSACTION_ID = id("t-1");
     public static final Field<String> DESCRIPTION =
             Field.optional("description", FieldTypes.words(REASON_MAX), "rent of June");
+    public static final Field<String> REFERENCE = Field.optional("reference", ID_TYPE, "order-17");
     public static final Field<LocalDate> VALUE_DATE = Field.optional("value_date", new DayType(), "2026-01-31");
     public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
     public static final Field<String> CAPTURED = Field.optional("hold_id", ID_TYPE, "h-1");
@@ -105,13 +107,27 @@ public final class WalletFields {
 
     /** The fields of a transfer, in the order of validation. */
     public static final List<Field<?>> OF_TRANSFER =
-            List.of(FROM, TO, AMOUNT, CURRENCY, TRANSACTION_ID, STRATEGY, WAIT, DESCRIPTION, METADATA);
+            List.of(FROM, TO, AMOUNT, CURRENCY, TRANSACTION_ID, STRATEGY, WAIT, DESCRIPTION, METADATA, REFERENCE);
 
     /** The same with a value date, which needs the scope {@code operate}. */
     public static final List<Field<?>> OF_DATED_TRANSFER =
             Stream.concat(OF_TRANSFER.stream(), Stream.of(VALUE_DATE)).toList();
 
     private WalletFields() {}
+
+    /** Refuses a {@link #REFERENCE} while some node could not read it. */
+    public static Read<Request> withReference(Request request) {
+        return request.find(REFERENCE).isEmpty() || request.writes(ArchivalCommand.FORMAT)
+                ? Read.good(request)
+                : tooNew(REFERENCE);
+    }
+
+    public static <T> Read<T> tooNew(Field<?> field) {
+        return Read.bad(
+                FieldType.INVALID_FIELD,
+                field.name(),
+                field.name() + " needs the new format: finish the upgrade with POST /v1/cluster/format");
+    }
 
     /** The id of a request that moves or reserves money. */
     private static Field<String> id(String example) {

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.features.wallet.money.CurrencyTables;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
@@ -16,6 +17,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Notice;
+import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
@@ -29,9 +31,12 @@ import java.util.Optional;
  * The wallet state of one partition, which commands read and events update. The packages above the
  * ledger keep their tables in {@linkplain #part parts}.
  */
-public abstract class Wallets implements ChannelState {
+public abstract class Wallets extends CurrencyTables implements ChannelState {
     private static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
     private static final RowType<DecidedId> IDS = DecidedId.rows("transaction-ids");
+
+    /** Checkpoints, archived reversals and the index of payments. */
+    public static final RowType<long[]> LISTS = AgeingLists.table("wallet-lists");
 
     public static final List<RowType<?>> TABLES =
             List.of(AccountRow.ROWS, AccountDetail.ROWS, NAMES, IDS, Currency.ROWS, Registry.ROWS);
@@ -45,28 +50,28 @@ public abstract class Wallets implements ChannelState {
     private final Rows<AccountDetail> details;
     private final Rows<NamedRow> names;
     private final Rows<DecidedId> ids;
-    private final Rows<Currency> currencies;
-    private final Rows<Registry> registries;
     private final ByteStore bytes;
     private final Crossings crossings;
     private final Stripes stripes;
     private final Reversals reversals;
+    private final AgeingLists lists;
+    private final Checkpoints checkpoints;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
     private final LocalTransfer local = new LocalTransfer(this);
     private final AccountRow.Post post = new AccountRow.Post();
 
-    protected Wallets(TableSource source) {
+    protected Wallets(TableSource source) { super(source);
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
         this.names = source.rows(NAMES);
         this.ids = source.rows(IDS);
-        this.currencies = source.rows(Currency.ROWS);
-        this.registries = source.rows(Registry.ROWS);
         this.bytes = source.bytes();
-        this.crossings = new Crossings(source);
+        this.lists = new AgeingLists(source.rows(LISTS));
+        this.checkpoints = new Checkpoints(source, lists);
+        this.crossings = new Crossings(source, checkpoints);
         this.stripes = new Stripes(source);
-        this.reversals = new Reversals(source);
+        this.reversals = new Reversals(source, lists);
     }
 
     /** The state that a package above the ledger keeps. */
@@ -103,6 +108,14 @@ public abstract class Wallets implements ChannelState {
     /** The accounts that have a part in every partition. */
     public Stripes stripes() {
         return stripes;
+    }
+
+    public AgeingLists lists() {
+        return lists;
+    }
+
+    public Checkpoints checkpoints() {
+        return checkpoints;
     }
 
     /** The reversed amounts of transfers. */
@@ -166,7 +179,11 @@ public abstract class Wallets implements ChannelState {
 
     /** Returns account {@code number}, from 1 to {@link #accountCount}. Reads committed rows only. */
     public WalletAccount numbered(long number) {
-        return account(accounts.wordAt((int) number - 1, AccountRow.HANDLE));
+        return account(handleAt(number));
+    }
+
+    public long handleAt(long number) {
+        return accounts.wordAt((int) number - 1, AccountRow.HANDLE);
     }
 
     private AccountDetail detail(long handle) {
@@ -259,6 +276,11 @@ public abstract class Wallets implements ChannelState {
         return begun != 0 ? begun : decided(source, id).map(DecidedId::sequence).orElse(0L);
     }
 
+    /** The same for an id that was not prefetched, see {@link Rows#lookUp}. */
+    public long lookUp(Id128 source, Id128 id) {
+        return ids.lookUp(Key.of(source, id)).map(DecidedId::sequence).orElseGet(() -> begun(source, id));
+    }
+
     /** Whether an id of a source account was used. */
     public boolean isUsed(Id128 source, Id128 id) {
         return ids.contains(Key.of(source, id)) || begun(source, id) != 0;
@@ -268,44 +290,6 @@ public abstract class Wallets implements ChannelState {
     boolean isUsed(AccountView source, long high, long low) {
         return ids.contains(source.nameHigh(), source.nameLow(), high, low)
                 || (hasBegunAny() && begun(source.name(), new Id128(high, low)) != 0);
-    }
-
-    public Registry registry() {
-        return registries.find(Registry.KEY).orElse(Registry.EMPTY);
-    }
-
-    public int currencyCount() {
-        return Math.toIntExact(currencies.count());
-    }
-
-    public boolean hasCurrency(int number) {
-        return currencies.contains(Key.of(number));
-    }
-
-    /** The number of decimal places of a currency that exists. */
-    public int scaleOf(int currency) {
-        return Currency.scale(currencies.word(currency, Currency.SCALE));
-    }
-
-    public Optional<Currency> findCurrency(int number) {
-        return currencies.find(Key.of(number));
-    }
-
-    public Currency currency(int number) {
-        return findCurrency(number).orElseThrow(() -> new Invariant("an account has a currency that has no row"));
-    }
-
-    /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */
-    public List<Currency> allCurrencies() {
-        Currency[] all = new Currency[currencyCount()];
-        for (int number = 1; number <= all.length; number++) {
-            all[number - 1] = currency(number);
-        }
-        return List.of(all);
-    }
-
-    public Optional<Currency> findCurrency(String code) {
-        return allCurrencies().stream().filter(row -> row.code().equals(code)).findFirst();
     }
 
     public String nameOf(Currency currency) {
@@ -326,6 +310,7 @@ public abstract class Wallets implements ChannelState {
         WalletAccount after = before.after(next, sequence);
         accounts.put(after.row());
         details.put(after.detail());
+        checkpoints.keep(before.profile().handle(), next.version(), sequence);
     }
 
     /** Replaces the metadata of an account. */
@@ -364,6 +349,7 @@ public abstract class Wallets implements ChannelState {
         int levels = Skips.levels(version);
         if (levels > 0) {
             details.change(handle, AccountDetail.linking(levels, sequence));
+            checkpoints.keep(handle, version, sequence);
         }
     }
 
@@ -374,14 +360,6 @@ public abstract class Wallets implements ChannelState {
     /** Adds the words of a {@link DecidedId}. */
     void decide(long[] row) {
         ids.append(row);
-    }
-
-    public void register(Currency currency) {
-        currencies.put(currency);
-    }
-
-    public void advance(Registry registry) {
-        registries.put(registry);
     }
 
     public long store(String text) {

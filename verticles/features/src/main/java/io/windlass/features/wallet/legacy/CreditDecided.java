@@ -42,7 +42,7 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
             state.touch(account, moment.sequence());
             state.reversals().take(transfer);
             int owing = ChannelAddress.partition(arrival.from());
-            state.crossings().book(owing, transfer, -transfer.amount());
+            state.crossings().book(owing, transfer, -transfer.amount(), moment);
         });
         state.channels()
                 .send(

@@ -43,7 +43,7 @@ public record TransferEnded(
         Sagas.of(state).end(cause.source(), cause.id(), cause.rejection(), moment);
         state.touch(from, moment.sequence());
         if (cause.rejection().isEmpty()) {
-            state.crossings().book(partition, transfer, transfer.amount());
+            state.crossings().book(partition, transfer, transfer.amount(), moment);
         } else {
             state.reversals().keep(transfer);
         }

@@ -34,6 +34,7 @@ public final class TransferPacking implements Packing<Wallets> {
     private static final int DESCRIPTION = WalletFields.OF_TRANSFER.indexOf(WalletFields.DESCRIPTION);
     private static final int METADATA = WalletFields.OF_TRANSFER.indexOf(WalletFields.METADATA);
 
+    private static final int REFERENCE = WalletFields.OF_TRANSFER.indexOf(WalletFields.REFERENCE);
     private static final Optional<Note> NO_NOTE = Optional.of(Note.NONE);
 
     private final int tenant;
@@ -53,7 +54,12 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public boolean add() {
-        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(METADATA) || !isId(FROM) || !isId(TO)) {
+        if (texts.isSet(STRATEGY)
+                || texts.isSet(WAIT)
+                || texts.isSet(METADATA)
+                || texts.isSet(REFERENCE)
+                || !isId(FROM)
+                || !isId(TO)) {
             return false;
         }
         CharSequence amount = texts.view(AMOUNT);

@@ -245,6 +245,11 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (partition(index) != 0) {
             return kind(index) == RECORD ? Optional.empty() : usualAcross(state, index, moment);
         }
+        if (kind(index) == RECORD
+                && record(index) instanceof NotedTransfer noted
+                && noted.transfer().note().reference().isPresent()) {
+            return Optional.empty();
+        }
         if (!view(state, index, FROM_HANDLE, FROM, state.debited())
                 || !view(state, index, TO_HANDLE, TO, state.credited())) {
             return Optional.empty();

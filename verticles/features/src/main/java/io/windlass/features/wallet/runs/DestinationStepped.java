@@ -58,7 +58,7 @@ public record DestinationStepped(
         }
         state.post(account.get(), moment.sequence());
         if (demand != Demand.TRY) {
-            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount());
+            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount(), moment);
             if (voucher.hasNote()) {
                 state.reversals().take(voucher.transfer());
             }

@@ -128,7 +128,7 @@ public record SourceStepped(
             state.reversals().keep(voucher.transfer());
         }
         if (code == 0 && kind != Kind.FINISHED) {
-            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount());
+            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount(), moment);
         }
         if (kind == Kind.DECIDED) {
             RunTransfers.of(state).decide(source, this, moment);

@@ -52,7 +52,8 @@ class StatementTest {
                         .formatted(sequence, nanos, type)
                 + "\"transaction_id\":null,\"counterparty\":null,"
                 + "\"amount\":\"%s\",\"direction\":\"%s\",\"balance_after\":\"%s\",".formatted(amount, direction, after)
-                + "\"description\":\"\",\"leg\":0,\"value_date\":null}";
+                + "\"description\":\"\",\"leg\":0,\"value_date\":null,\"kind\":\"%s\",\"reference\":null}"
+                        .formatted(type.equals("AccountOpened") ? "opening" : "transfer");
     }
 
     @Test

@@ -52,7 +52,7 @@ class HoldGroupTest {
                         transfer(shop, "bank", "1.00")),
                 "DONE {'status':'SUCCEEDED','transaction_id':'g'");
 
-        assertEquals(logged + 2, wallet.at(1).log().size(), "the claim of the id, and the group");
+        assertEquals(logged + 3, wallet.at(1).log().size(), "the claims for payer and hold, and the group");
         wallet.stands(A, "6.00", "5.00", "0.00");
         wallet.stands(shop, "3.00", "0.00", "5.00");
         has(wallet.findHold("old", A), "'status':'VOIDED'");

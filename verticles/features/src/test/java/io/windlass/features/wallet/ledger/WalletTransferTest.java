@@ -35,7 +35,9 @@ class WalletTransferTest {
                         + "\"position\":\"1:4\",\"time\":\"2027-01-15T08:00:00.003000009Z\","
                         + "\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
                         + "\"description\":\"\",\"metadata\":{},"
-                        + "\"value_date\":null,\"hold_id\":null}",
+                        + "\"value_date\":null,\"hold_id\":null,\"legs\":[{\"leg\":0,"
++ "\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
++ "\"currency\":\"USD\",\"reversed\":\"0.00\"}]}",
                 lookUp("t-1", "bank"));
     }
 
@@ -48,7 +50,7 @@ class WalletTransferTest {
                         + "\"requested\":\"10.01\",\"position\":\"1:7\"}",
                 wallet.transfer("t-1", "alice", "bob", "10.01"));
         assertTrue(lookUp("t-1", "alice").contains("\"status\":\"REJECTED\""));
-        assertTrue(lookUp("t-1", "alice").endsWith("\"code\":\"insufficient-funds\"}"));
+        assertTrue(lookUp("t-1", "alice").contains("\"code\":\"insufficient-funds\""));
         assertTrue(wallet.account("alice").contains("\"version\":2"));
     }
 

@@ -56,6 +56,7 @@ public final class LiveRun<S> {
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
     private int committedCount;
     long time = FIRST_NANOS;
+    long reads;
     private Optional<LiveRun<S>> neighbour = Optional.empty();
     private boolean replayed;
     private boolean fallsBack;
@@ -206,6 +207,16 @@ public final class LiveRun<S> {
         return replayed;
     }
 
+    /** The events that questions have read or passed over. */
+    public long reads() {
+        return reads;
+    }
+
+    /** Moves nearly all rows of ageing tables to files. */
+    public void age() {
+        aged.age();
+    }
+
     /** Asks the committed rows. */
     public Answer ask(Question<S> question) {
         Moment now = committedCount == 0
@@ -214,7 +225,7 @@ public final class LiveRun<S> {
         aged.fetch(tables.ageing().committed(), () -> question.need(committed));
         Finding<S> finding = read(() -> question.ask(committed, now));
         while (finding instanceof Finding.Logged<S> || finding instanceof Finding.Traced<S>) {
-            finding = new ReadLog<>(this, now).read(finding, committed);
+            finding = aged.read(tables.ageing().committed(), new ReadLog<>(this, now).read(finding, committed));
         }
         return LastFinding.answer(finding);
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * The committed part of a run's log as questions read it.
@@ -19,13 +20,14 @@ import java.util.function.IntPredicate;
  */
 record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
     /** Reads the events that a finding asks for. */
-    Finding<S> read(Finding<S> finding, S committed) {
+    Supplier<Finding<S>> read(Finding<S> finding, S committed) {
         if (finding instanceof Finding.Traced<S> traced) {
-            return traced.trace().read(this).apply(committed);
+            var rest = traced.trace().read(this);
+            return () -> rest.apply(committed);
         }
         Finding.Logged<S> logged = (Finding.Logged<S>) finding;
         Logged<S> found = at(logged.sequence()).orElseThrow();
-        return logged.reader().read(committed, found.event(), found.moment());
+        return () -> logged.reader().read(committed, found.event(), found.moment());
     }
 
     @Override
@@ -33,6 +35,7 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
         assertTrue(
                 sequence >= 1 && sequence <= newest.sequence(),
                 () -> "a question reads what is not committed: " + sequence);
+        run.reads++;
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
         Event<S> stored = run.event(entry);
         Event<S> shown = stored.asShown();
@@ -49,6 +52,8 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
     public long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
         if (!isSkipped.test(run.event(run.log().get((int) sequence - 1)).shownType())) {
             at(sequence).ifPresent(reader);
+        } else {
+            run.reads++;
         }
         return sequence + 1;
     }

@@ -1,0 +1,102 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.holds.CaptureAcross;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldCommand;
+import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.AgeingLists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Lists the payments of each reference, and of each id that the ids of the accounts do not lead to: a payment of an
+ * unknown payer, and a capture for which no claim is left. Other payments cost nothing here.
+ */
+public final class PaymentIndex {
+    private PaymentIndex() {}
+
+    static Id128 ofReference(int tenant, String reference) {
+        return Hashes.sha256Of128(
+                new Sink(0).text("reference").u32(tenant).text(reference).toBytes());
+    }
+
+    static Id128 ofId(int tenant, Id128 id) {
+        return Hashes.sha256Of128(new Sink(0).text("id").u32(tenant).u128(id).toBytes());
+    }
+
+    /** Adds the event that lists the payment of a command, if it needs one. */
+    public static Outcome<Wallets> complete(
+            Command<Wallets> command, Outcome<Wallets> outcome, Wallets state, Moment moment) {
+        if (!(outcome instanceof Outcome.Logged<Wallets> logged)
+                || logged.events().get(0) instanceof Transferred) {
+            return outcome;
+        }
+        Command<Wallets> request = command instanceof CaptureAcross across ? across.capture() : command;
+        if (request instanceof HoldCommand.CaptureHold capture) {
+            Hold.Id hold = capture.target().key();
+            IdClaim claim = new IdClaim(hold.account(), capture.id().value(), hold.scope(), moment.partition());
+            return new Payment(capture.target().tenant(), claim.owner(), claim.id(), capture.note())
+                    .list(ClaimIds.ofCapture(claim, state).claims().isEmpty(), logged, state);
+        }
+        return firstLeg(request)
+                .map(leg -> new Payment(
+                                leg.tenant(), leg.from().name(), leg.id().value(), leg.note())
+                        .list(state.handleOf(leg.from().name()) == 0, logged, state))
+                .orElse(outcome);
+    }
+
+    private static Optional<Transfer> firstLeg(Command<Wallets> command) {
+        if (command instanceof NotedTransfer noted) {
+            return Optional.of(noted.transfer());
+        }
+        if (command instanceof TransferAcross across) {
+            return Optional.of(across.transfer());
+        }
+        if (command instanceof GroupTransfer group) {
+            return Optional.of(group.first());
+        }
+        if (command instanceof HoldGroup group) {
+            return Optional.of(group.first());
+        }
+        return command instanceof Transfer plain ? Optional.of(plain) : Optional.empty();
+    }
+
+    private record Payment(int tenant, Id128 scope, Id128 id, Note note) {
+        Outcome<Wallets> list(boolean byId, Outcome.Logged<Wallets> logged, Wallets state) {
+            List<Id128> names = new ArrayList<>();
+            note.reference().ifPresent(reference -> names.add(ofReference(tenant, reference)));
+            if (byId) {
+                names.add(ofId(tenant, id));
+            }
+            if (names.isEmpty()
+                    || state.lists().last(names.get(0)).filter(this::isAt).isPresent()) {
+                return logged;
+            }
+            Outcome.Logged<Wallets> listed =
+                    logged.preferablyWith(new ArchivalCommand.IndexPayment(names, scope, id).event(state));
+            return note.reference().isEmpty() ? listed : new Outcome.Logged<>(listed.events());
+        }
+
+        /** True when a replay decides the payment again, behind the event that has listed it. */
+        private boolean isAt(AgeingLists.Entry entry) {
+            return entry.bytes().u128().equals(scope) && entry.bytes().u128().equals(id);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.IdsClaimed;
+import io.windlass.features.wallet.ledger.TransferEvent;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.AgeingLists;
+import io.windlass.kernel.table.RowNotFetchedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the payments of one partition by reference, or else by id, and reads only their events. An id counts for its
+ * payer, so it is tried with each account; a second index of all ids would slow down every transfer.
+ */
+record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id, EventCursor place, int limit)
+        implements Lookup<Wallets, PaymentLookup.Part> {
+    /** The accounts that are tried before other work gets its turn. */
+    private static final int ACCOUNTS_MAX = 4_096;
+
+    /** A payment, and the event that gives it its place in the pages. */
+    record Hit(Moment place, Transaction payment) {}
+
+    /**
+ * See {@link EventScan.Part}.
+ *
+ * @param isKnown whether any event has the id, on whichever page
+ * @param indexedAfter an event after which the log has format 4
+ */
+record Part(int partition, List<Hit> hits, long next, long end, boolean isKnown, long indexedAfter) {}
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
+        Optional<Answer> refusal = place.refusal(now);
+        if (refusal.isPresent()) {
+            return new Finding.Found<>(refusal.get());
+        }
+        Walk walk = new Walk(now, own);
+        walk.addListed(state);
+        return walk.tryAccounts(state, reference.isPresent() ? 0 : state.accountCount());
+    }
+
+    /** One search. Each step may be repeated. */
+    private final class Walk {
+        private final long after;
+        private final long end;
+        private final Consumer<Part> own;
+private boolean isKnown;
+
+        /** The sequence of each payment's event or claim, by its place. One beyond the limit begins the next page. */
+        private final SortedMap<Long, Long> found = new TreeMap<>();
+
+        Walk(Moment now, Consumer<Part> own) {
+            this.after = place.after(now);
+            this.end = place.end(now);
+            this.own = own;
+        }
+
+        void addListed(Wallets state) {
+            Id128 name = reference
+                    .map(text -> PaymentIndex.ofReference(tenant, text))
+                    .orElseGet(() -> PaymentIndex.ofId(tenant, id.orElseThrow()));
+            long first = state.lists().sizeAt(name, after - 1);
+            long last = Math.min(first + limit, state.lists().size(name) - 1); isKnown = last >= 0;
+            RowNotFetchedException.readEach(
+                    LongStream.rangeClosed(first, last).boxed().toList(), index -> {
+                        AgeingLists.Entry entry =
+                                state.lists().find(name, index).orElseThrow();
+                        return add(
+                                entry.sequence() + 1,
+                                state.lookUp(entry.bytes().u128(), entry.bytes().u128()));
+                    });
+        }
+
+        Finding<Wallets> tryAccounts(Wallets state, long last) {
+            long rest = Math.max(0, last - ACCOUNTS_MAX);
+            RowNotFetchedException.readEach(
+                    LongStream.rangeClosed(rest + 1, last).boxed().toList(), number -> tryAccount(state, number));
+            return new Finding.Traced<>(log -> rest == 0 ? read(log) : rows -> tryAccounts(rows, rest));
+        }
+
+        private boolean tryAccount(Wallets state, long number) {
+            AccountView account = state.debited();
+            state.view(state.handleAt(number), account);
+            if (account.tenant() != tenant) {
+                return false;
+            }
+            Id128 name = account.name();
+            tryScope(state, name);
+            return tryScope(state, IdClaim.Scope.CAPTURES.of(name))
+                    && tryScope(state, IdClaim.Scope.AMBIGUOUS_CAPTURES.of(name));
+        }
+
+        private boolean tryScope(Wallets state, Id128 scope) {
+            long sequence = state.lookUp(scope, id.orElseThrow());
+            return add(sequence, sequence);
+        }
+
+        /** Returns whether there is such an event. */
+        private boolean add(long at, long sequence) {
+            if (at > after && at <= end && sequence != 0) {
+                found.put(at, sequence);
+                if (found.size() > limit + 1) {
+                    found.remove(found.lastKey());
+                }
+            }
+            isKnown |= sequence != 0; return sequence != 0;
+        }
+
+        /** Reads the events; a second round follows the claims of captures. */
+        private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log) {
+            long next = found.size() > limit ? found.lastKey() : end + 1;
+            Map<Moment, LoggedEvents.Logged<Wallets>> events = new HashMap<>();
+            found.headMap(next).forEach((at, sequence) -> {
+                if (sequence <= end) {
+                    events.put(log.moment(at), log.at(sequence).orElseThrow());
+                }
+            });
+            int partition = log.newest().partition();
+            return state -> {
+                List<Hit> hits = new ArrayList<>();
+                List<Boolean> followed = RowNotFetchedException.readEach(events.keySet(), at -> {
+                    LoggedEvents.Logged<Wallets> logged = events.get(at);
+                    payment(logged, state).ifPresent(payment -> hits.add(new Hit(at, payment)));
+                    Optional<IdClaim> claim = capture(logged.event(), state);
+                    claim.ifPresent(one -> add(at.sequence(), state.lookUp(one.owner(), one.id())));
+                    return found.get(at.sequence()) != logged.moment().sequence();
+                });
+                return followed.contains(true)
+                        ? new Finding.Traced<>(this::read)
+                        : Lookup.done(own, new Part(partition, hits, next, end, isKnown, Math.min(end, state.checkpoints().since())));
+            };
+        }
+    }
+
+    /** Other claims lead to outcomes that their own payer's ids have. A scope's mask is its own inverse. */
+    private static Optional<IdClaim> capture(Event<Wallets> event, Wallets state) {
+        if (!(event instanceof IdsClaimed claimed)) {
+            return Optional.empty();
+        }
+        return Optional.of(claimed.cause().claims().get(0))
+                .filter(claim -> Stream.of(IdClaim.Scope.CAPTURES, IdClaim.Scope.AMBIGUOUS_CAPTURES)
+                        .anyMatch(scope -> state.handleOf(scope.of(claim.scope())) != 0));
+    }
+
+    private Optional<Transaction> payment(LoggedEvents.Logged<Wallets> logged, Wallets state) {
+        Optional<Transaction> payment = logged.event() instanceof TransferEvent single && !single.isGroup()
+                ? Optional.of(Transaction.ofTransfer(single, state, logged.moment()))
+                : Transaction.of(logged.event(), state, logged.moment());
+        // The id of a hold leads to the group that has placed it, which has another id.
+        return payment.filter(
+                one -> id.map(one.head().transfer().id().value()::equals).orElse(true));
+    }
+}

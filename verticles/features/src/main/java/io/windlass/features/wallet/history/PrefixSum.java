@@ -1,0 +1,158 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.Described;
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Adds up the accounts whose ids have a prefix, at one cut. Only those that have changed since need the log. */
+public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
+        implements Plan<Wallets>, Lookup<Wallets, PrefixSum.Part> {
+    /** The accounts that one step looks at, and those that it reads from the log. */
+    private static final int ACCOUNTS_MAX = 5_000;
+
+    private static final int CHANGED_MAX = 100;
+
+    /** The sums of one currency as clients see them. */
+    public record CurrencySum(
+            @Described.CurrencyCode String currency,
+            @Property(example = "2") long accounts,
+            @Described.Amount String posted,
+            @Described.ZeroAmount String held,
+            @Described.ZeroAmount String incoming,
+            @Described.Amount String available)
+            implements RecordDocument {}
+
+    record Part(Moment moment, Map<Currency, Totals> sums) {}
+
+    record Totals(long accounts, BigInteger posted, BigInteger held, BigInteger incoming, BigInteger available) {
+        Totals plus(Totals other) {
+            return new Totals(
+                    accounts + other.accounts,
+                    posted.add(other.posted),
+                    held.add(other.held),
+                    incoming.add(other.incoming),
+                    available.add(other.available));
+        }
+
+        CurrencySum shown(Currency money) {
+            return new CurrencySum(
+                    money.code(),
+                    accounts,
+                    money.format(posted),
+                    money.format(held),
+                    money.format(incoming),
+                    money.format(available));
+        }
+    }
+
+    public static Read<Plan<Wallets>> read(Request request) {
+        if (!request.writes(ArchivalCommand.FORMAT)) {
+            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
+        }
+        return PastCut.of(
+                        request,
+                        request.find(HistoryFields.AT_CUT).map(EventCut::of),
+                        request.find(HistoryFields.AT_TIME))
+                .then(past -> Read.good(new PrefixSum(
+                        request.tenant(), request.find(HistoryFields.PREFIX).orElse(""), past)));
+    }
+
+    @Override
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, this).map(parts -> {
+            Map<Currency, Totals> all = new TreeMap<>(Comparator.comparing(Currency::code));
+            parts.forEach(part -> part.sums.forEach((money, sum) -> all.merge(money, sum, Totals::plus)));
+            return Answer.done(out -> {
+                out.list(
+                        "sums",
+                        all.keySet().stream()
+                                .map(money -> all.get(money).shown(money))
+                                .toList());
+                out.text(
+                        "cut",
+                        String.join(
+                                ",",
+                                parts.stream()
+                                        .map(part -> part.moment.position())
+                                        .toList()));
+            });
+        });
+    }
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
+        long last = state.accountCount();
+        if (cut.isEmpty()) {
+            return walk(state, last, new Part(now, new HashMap<>()), own);
+        }
+        return cut.get()
+                .refusal(now)
+                .<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(() -> new Finding.Traced<>(log -> {
+                    Moment then = log.moment(cut.get().sequence(log));
+                    return rows -> walk(rows, last, new Part(then, new HashMap<>()), own);
+                }));
+    }
+
+    private Finding<Wallets> walk(Wallets state, long last, Part part, Consumer<Part> own) {
+        if (last == 0) {
+            return Lookup.done(own, part);
+        }
+        List<WalletAccount> changed = new ArrayList<>();
+        long number = last;
+        for (; number > Math.max(0, last - ACCOUNTS_MAX) && changed.size() < CHANGED_MAX; number--) {
+            WalletAccount account = state.numbered(number);
+            if (account.profile().tenant() != tenant
+                    || !state.idOf(account.profile()).startsWith(prefix)) {
+                continue;
+            }
+            if (account.lastSequence() > part.moment.sequence()) {
+                changed.add(account);
+            } else {
+                add(part, account.profile(), account.standing(), state);
+            }
+        }
+        long rest = number;
+        return new Finding.Traced<>(log -> StandingHistory.read(
+                log,
+                changed,
+                part.moment.sequence(),
+                found -> again -> rows -> {
+                    found.forEach(past -> add(part, past.account().profile(), past.standing(), rows));
+                    return walk(rows, rest, part, own);
+                }));
+    }
+
+    private static void add(Part part, AccountProfile account, Balances standing, Wallets state) {
+        Totals one = new Totals(
+                state.stripes().isAway(account.name(), part.moment) ? 0 : 1,
+                BigInteger.valueOf(standing.posted()),
+                BigInteger.valueOf(standing.held()),
+                BigInteger.valueOf(standing.incoming()),
+                BigInteger.valueOf(standing.available()));
+        part.sums.merge(state.currency(account.currency()), one, Totals::plus);
+    }
+}

@@ -1,0 +1,60 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The commands that fill {@link Wallets#lists}. No client sends them. */
+public sealed interface ArchivalCommand extends WalletCommand {
+    int FORMAT = 4;
+
+    static Stream<Command<Wallets>> due(Wallets committed) {
+        return Stream.concat(
+                committed.checkpoints().isDue() ? Stream.of(new BeginCheckpoints()) : Stream.empty(),
+                committed.reversals().due());
+    }
+
+    /** Starts the {@link Checkpoints} of a partition. */
+    @Message(value = 0x0145, format = FORMAT)
+    record BeginCheckpoints() implements ArchivalCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return state.checkpoints().hasBegun()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new ArchivalEvent.CheckpointsBegun(this));
+        }
+    }
+
+    /** Moves rows of {@link Reversals} out of memory, as many as fit into an event. */
+    @Message(value = 0x0149, format = FORMAT)
+    record ArchiveReversals(boolean isTaken, List<Reversal.Id> ids) implements ArchivalCommand, FreesSpace {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            List<Reversals.Total> totals = state.reversals().totals(this);
+            return totals.isEmpty()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new ArchivalEvent.ReversalsArchived(isTaken, totals));
+        }
+    }
+
+    /** Appends the scope and the id of a payment to the lists with these names. */
+    @Message(value = 0x014D, format = FORMAT)
+    record IndexPayment(List<Id128> names, Id128 scope, Id128 id) implements ArchivalCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return Outcome.logged(event(state));
+        }
+
+        public Event<Wallets> event(Wallets state) {
+            return new ArchivalEvent.PaymentIndexed(
+                    this, names.stream().map(state.lists()::size).toList());
+        }
+    }
+}

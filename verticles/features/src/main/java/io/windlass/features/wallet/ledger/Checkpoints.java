@@ -1,0 +1,127 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.kernel.table.AgeingLists;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import io.windlass.kernel.table.WordRows;
+import java.math.BigInteger;
+import java.util.stream.IntStream;
+
+/**
+ * Past values that no event records, so that a question about the past reads a bounded part of the log. They are kept
+ * from the event {@link ArchivalEvent.CheckpointsBegun} on.
+ *
+ * <pre>
+ *   list                  entry
+ *   account               state, limit, held and incoming at each 64th version, unless it is open and they are 0
+ *   clearing account      its balance before its first booking in each block of 256 events
+ * </pre>
+ */
+public final class Checkpoints {
+    /** Checkpoints are taken at the versions that have a skip link. */
+    public static final int VERSIONS = 64;
+
+    /** Key of a clearing account | end of its newest block | length of its list. The key 0 has the beginning. */
+    public static final RowType<long[]> HEADS = new WordRows("checkpoint-heads", 2, 4, 0);
+
+    private static final Key BEGINNING = Key.of(0);
+    private static final int SEQUENCE = 2;
+    private static final int LENGTH = 3;
+    private static final int BLOCK_MASK = 255;
+
+    /** A shorter log is read quickly without checkpoints. */
+    private static final int EVENTS_MIN = 2_000;
+
+    private final Rows<long[]> heads;
+    private final AgeingLists lists;
+    private final Rows<AccountRow> accounts;
+    private final AccountView account = AccountView.unset();
+    private final Sink entry = new Sink(0);
+
+    Checkpoints(TableSource source, AgeingLists lists) {
+        this.heads = source.rows(HEADS);
+        this.accounts = source.rows(AccountRow.ROWS);
+        this.lists = lists;
+    }
+
+    public boolean hasBegun() {
+        return heads.count() > 0;
+    }
+
+    /** Whether it is time to begin. Reads committed rows only. */
+    boolean isDue() {
+        return !hasBegun()
+                && IntStream.range(0, (int) accounts.count())
+                        .anyMatch(row -> accounts.wordAt(row, AccountRow.LAST_SEQUENCE) > EVENTS_MIN);
+    }
+
+    /** The sequence after which events have checkpoints; the highest one if none has. */
+    public long since() {
+        return heads.word(BEGINNING, SEQUENCE, Long.MAX_VALUE);
+    }
+
+    void begin(long sequence) {
+        heads.put(new long[] {0, 0, sequence, 0});
+    }
+
+    /** Called after an event has brought an account to {@code version}. */
+    void keep(long handle, long version, long sequence) {
+        if (version % VERSIONS != 0 || !hasBegun()) {
+            return;
+        }
+        accounts.seek(handle, account.row());
+        if (account.state() != AccountState.OPEN
+                || (account.overdraftLimit() | account.held() | account.incoming()) != 0) {
+            entry.clear();
+            entry.u8(account.state().code())
+                    .u64(account.overdraftLimit())
+                    .u64(account.held())
+                    .u64(account.incoming());
+            lists.add(new Id128(handle, 0), version / VERSIONS, entry, sequence);
+        }
+    }
+
+    /** An account at its last checkpoint up to {@code version}, without the posted balance. */
+    public Balances standing(long handle, long version) {
+        return lists.find(new Id128(handle, 0), version / VERSIONS)
+                .map(AgeingLists.Entry::bytes)
+                .map(bytes -> new Balances(
+                        AccountState.CODES.get(bytes.u8()), bytes.u64(), 0, bytes.u64(), bytes.u64(), version))
+                .orElseGet(() -> Balances.opened(0));
+    }
+
+    /** Called before each booking on a clearing account. */
+    void keepTransit(Key key, Transit before, long sequence) {
+        if (hasBegun() && heads.word(key, SEQUENCE, 0) < sequence) {
+            long length = heads.word(key, LENGTH, 0);
+            entry.clear();
+            lists.add(name(key), length, entry.u64(before.high()).u64(before.low()), sequence);
+            heads.put(new long[] {key.first(), key.second(), sequence | BLOCK_MASK, length + 1});
+        }
+    }
+
+    /** The first sequence from {@code sequence} on that {@link #transit} knows. */
+    public long blockEnd(long sequence) {
+        return Math.max(sequence, since()) | BLOCK_MASK;
+    }
+
+    /** The balance of a present clearing account at the end of a past block. */
+    public BigInteger transit(Transit now, long blockEnd) {
+        Id128 name = name(now.key());
+        return lists.find(name, lists.sizeAt(name, blockEnd))
+                .map(AgeingLists.Entry::bytes)
+                .map(bytes -> new Transit(now.partition(), now.tenant(), now.currency(), bytes.u64(), bytes.u64()))
+                .orElse(now)
+                .balance();
+    }
+
+    private static Id128 name(Key transit) {
+        return new Id128(transit.second(), transit.first());
+    }
+}

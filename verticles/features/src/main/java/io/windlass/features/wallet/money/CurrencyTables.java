@@ -1,0 +1,64 @@
+package io.windlass.features.wallet.money;
+
+import io.windlass.base.check.Invariant;
+import java.util.Optional;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.Key;
+/** The currencies of one partition. */
+public abstract class CurrencyTables {
+    private final Rows<Currency> currencies;
+    private final Rows<Registry> registries;
+
+protected CurrencyTables(TableSource source) {        this.currencies = source.rows(Currency.ROWS);
+        this.registries = source.rows(Registry.ROWS);
+}
+
+    public Registry registry() {
+        return registries.find(Registry.KEY).orElse(Registry.EMPTY);
+    }
+
+    public int currencyCount() {
+        return Math.toIntExact(currencies.count());
+    }
+
+    public boolean hasCurrency(int number) {
+        return currencies.contains(Key.of(number));
+    }
+
+    /** The number of decimal places of a currency that exists. */
+    public int scaleOf(int currency) {
+        return Currency.scale(currencies.word(currency, Currency.SCALE));
+    }
+
+    public Optional<Currency> findCurrency(int number) {
+        return currencies.find(Key.of(number));
+    }
+
+    public Currency currency(int number) {
+        return findCurrency(number).orElseThrow(() -> new Invariant("an account has a currency that has no row"));
+    }
+
+    /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */
+    public List<Currency> allCurrencies() {
+        Currency[] all = new Currency[currencyCount()];
+        for (int number = 1; number <= all.length; number++) {
+            all[number - 1] = currency(number);
+        }
+        return List.of(all);
+    }
+
+    public Optional<Currency> findCurrency(String code) {
+        return allCurrencies().stream().filter(row -> row.code().equals(code)).findFirst();
+    }
+
+    public void register(Currency currency) {
+        currencies.put(currency);
+    }
+
+    public void advance(Registry registry) {
+        registries.put(registry);
+    }
+
+}
