@@ -92,6 +92,7 @@ class FeatureContractTest {
      * partition; {@code HoldGroupTest}, {@code CaptureAcrossTest} and the simulation have them.
      */
     private static final Set<String> HELD = Set.of(
+            "HoldGroupMoved",
             "HoldGroupBegun",
             "HoldGroupEnded",
             "PartTried",
@@ -103,6 +104,9 @@ class FeatureContractTest {
 
     /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
     private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed", "Compacted");
+
+    /** These need a long history; {@code LookupCostTest} and {@code PaymentRecordTest} have them. */
+    private static final Set<String> ARCHIVAL = Set.of("CheckpointsBegun", "ReversalsArchived");
 
     /** Events of Kafka's transactions, which {@code TransactionsModelTest} meets and replays. */
     private static final Pattern TRANSACTIONAL =
@@ -187,6 +191,7 @@ class FeatureContractTest {
                             || OF_ACCESS.contains(name)
                             || STRIPED.contains(name)
                             || INDEXED.contains(name)
+                            || ARCHIVAL.contains(name)
                             || OF_QUEUE.contains(name)
                             || TRANSACTIONAL.matcher(name).matches()
                             || OF_FORMAT_2.contains(name)
@@ -214,6 +219,8 @@ class FeatureContractTest {
             ScriptedRun script = new ScriptedRun(feature);
             if (feature.name().equals("keys")) {
                 endAKey(script);
+            } else if (feature.name().equals("wallet")) {
+                refundASale(script);
             } else if (feature.name().equals("queue")) {
                 failABinaryMessage(script);
             }
@@ -226,6 +233,32 @@ class FeatureContractTest {
                             || script.answersMet().contains(name));
             assertEquals(Set.of(), missing);
         });
+    }
+
+    private static void refundASale(ScriptedRun run) {
+        for (String account : List.of("a", "b")) {
+            run.call("PUT /v1/accounts/{account_id}", "account_id", account, "currency", "USD", "overdraft_limit", "1");
+        }
+        run.call(
+                "POST /v1/transfers",
+                "from_account",
+                "a",
+                "to_account",
+                "b",
+                "amount",
+                "1",
+                "currency",
+                "USD",
+                "transaction_id",
+                "t");
+        run.call(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                "transfer_id",
+                "t",
+                "from_account",
+                "a",
+                "transaction_id",
+                "r");
     }
 
     private static void endAKey(ScriptedRun run) {

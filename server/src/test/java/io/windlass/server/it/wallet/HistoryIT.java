@@ -54,33 +54,46 @@ class HistoryIT {
         }
     }
 
-@Test void referencesAndRefundsAreFoundInFilesAfterAKill() throws IOException {
-try (RunningServer server = startWithSmallFiles()) {
-Client http = server.client();
-http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
-for (int i = 0; i < 600; i++) {
-String sale = Bodies.transfer("bank", "alice", "1.00", "t-" + i).replace("}", ",\"reference\":\"o-" + i / 2 + "\"}");
-(i % 2 == 0 ? http.post("/v1/transfers", sale) : http.post("/v1/transfers/batch", "{\"transfers\":[" + sale + "]}")).expect(200);
-refund(http, "t-" + i, "r-" + i).expect(200);
-}
-server.kill();
-}
-try (RunningServer server = startWithSmallFiles()) {
-Client http = server.client();
-Got found = http.get("/v1/transfers?reference=o-1").expect(200);
-assertEquals("t-2", found.at("/transfers/0/transaction_id"));
-assertEquals("t-3", found.at("/transfers/1/transaction_id"));
-assertEquals("o-2", http.get("/v1/transfers?transaction_id=t-5").at("/transfers/0/reference"));
-assertEquals("0.60", http.get("/v1/transfers/t-7?from_account=bank").at("/reversed"));
-refund(http, "t-9", "again").problem(422, "reversal-exceeds-original", "rejected", "new-id");
-assertEquals("240.00", http.get("/v1/balances/sum?prefix=al").at("/sums/0/posted"));
-}
-}
+    @Test
+    void referencesAndRefundsAreFoundInFilesAfterAKill() throws IOException {
+        try (RunningServer server = startWithSmallFiles()) {
+            Client http = server.client();
+            http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+            http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+            for (int i = 0; i < 600; i++) {
+                String sale = Bodies.transfer("bank", "alice", "1.00", "t-" + i)
+                        .replace("}", ",\"reference\":\"o-" + i / 2 + "\"}");
+                (i % 2 == 0
+                                ? http.post("/v1/transfers", sale)
+                                : http.post("/v1/transfers/batch", "{\"transfers\":[" + sale + "]}"))
+                        .expect(200);
+                refund(http, "t-" + i, "r-" + i).expect(200);
+            }
+            server.kill();
+        }
+        try (RunningServer server = startWithSmallFiles()) {
+            Client http = server.client();
+            Got found = http.get("/v1/transfers?reference=o-1").expect(200);
+            assertEquals("t-2", found.at("/transfers/0/transaction_id"));
+            assertEquals("t-3", found.at("/transfers/1/transaction_id"));
+            assertEquals("o-2", http.get("/v1/transfers?transaction_id=t-5").at("/transfers/0/reference"));
+            assertEquals("0.60", http.get("/v1/transfers/t-7?from_account=bank").at("/reversed"));
+            refund(http, "t-9", "again").problem(422, "reversal-exceeds-original", "rejected", "new-id");
+            assertEquals("240.00", http.get("/v1/balances/sum?prefix=al").at("/sums/0/posted"));
+        }
+    }
 
-private RunningServer startWithSmallFiles() throws IOException { return Launch.on(data).with("ids.hot=50").with("ids.sealed=100").with("snapshot.events=500").startReady(); }
+    private RunningServer startWithSmallFiles() throws IOException {
+        return Launch.on(data)
+                .with("ids.hot=50")
+                .with("ids.sealed=100")
+                .with("snapshot.events=500")
+                .startReady();
+    }
 
-private static Got refund(Client http, String sale, String id) {
-return http.post("/v1/transfers/" + sale + "/reverse", "{\"from_account\":\"bank\",\"amount\":\"0.60\",\"transaction_id\":\"" + id + "\"}");
-}
+    private static Got refund(Client http, String sale, String id) {
+        return http.post(
+                "/v1/transfers/" + sale + "/reverse",
+                "{\"from_account\":\"bank\",\"amount\":\"0.60\",\"transaction_id\":\"" + id + "\"}");
+    }
 }

@@ -129,8 +129,8 @@ class WalletIT {
                 + "\",\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
                 + "\"description\":\"\",\"metadata\":{},"
                 + "\"value_date\":null,\"hold_id\":null,\"legs\":[{\"leg\":0,"
-+ "\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
-+ "\"currency\":\"USD\",\"reversed\":\"0.00\"}]}";
+                + "\"from_account\":\"bank\",\"to_account\":\"erin\",\"amount\":\"1.00\","
+                + "\"currency\":\"USD\",\"reversed\":\"0.00\"}]}";
         assertEquals(expected, read.body());
         http.get("/v1/transfers/t-4?from_account=erin").problem(404, "transfer-not-found", "not-executed", "never");
     }

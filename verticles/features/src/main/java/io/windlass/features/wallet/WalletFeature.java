@@ -66,7 +66,6 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -74,7 +73,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches {
+public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIndex.Indexing {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -174,11 +173,6 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
             return behind ? 0 : RunTransfers.touch(type.number(), body, committed);
         }
         return isTransfer(type) ? Transferred.touch(body, committed, behind) : 0;
-    }
-
-    @Override
-    public Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {
-        return PaymentIndex.complete(command, command.decide(decided, moment), decided, moment);
     }
 
     /** Replays transfers from their bytes. */

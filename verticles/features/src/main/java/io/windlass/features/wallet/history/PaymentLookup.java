@@ -39,12 +39,12 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
     record Hit(Moment place, Transaction payment) {}
 
     /**
- * See {@link EventScan.Part}.
- *
- * @param isKnown whether any event has the id, on whichever page
- * @param indexedAfter an event after which the log has format 4
- */
-record Part(int partition, List<Hit> hits, long next, long end, boolean isKnown, long indexedAfter) {}
+     * See {@link EventScan.Part}.
+     *
+     * @param isKnown whether any event has the id, on whichever page
+     * @param indexedAfter an event after which the log has format 4
+     */
+    record Part(int partition, List<Hit> hits, long next, long end, boolean isKnown, long indexedAfter) {}
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
@@ -62,7 +62,7 @@ record Part(int partition, List<Hit> hits, long next, long end, boolean isKnown,
         private final long after;
         private final long end;
         private final Consumer<Part> own;
-private boolean isKnown;
+        private boolean isKnown;
 
         /** The sequence of each payment's event or claim, by its place. One beyond the limit begins the next page. */
         private final SortedMap<Long, Long> found = new TreeMap<>();
@@ -78,7 +78,8 @@ private boolean isKnown;
                     .map(text -> PaymentIndex.ofReference(tenant, text))
                     .orElseGet(() -> PaymentIndex.ofId(tenant, id.orElseThrow()));
             long first = state.lists().sizeAt(name, after - 1);
-            long last = Math.min(first + limit, state.lists().size(name) - 1); isKnown = last >= 0;
+            long last = Math.min(first + limit, state.lists().size(name) - 1);
+            isKnown = last >= 0;
             RowNotFetchedException.readEach(
                     LongStream.rangeClosed(first, last).boxed().toList(), index -> {
                         AgeingLists.Entry entry =
@@ -121,7 +122,8 @@ private boolean isKnown;
                     found.remove(found.lastKey());
                 }
             }
-            isKnown |= sequence != 0; return sequence != 0;
+            isKnown |= sequence != 0;
+            return sequence != 0;
         }
 
         /** Reads the events; a second round follows the claims of captures. */
@@ -145,7 +147,15 @@ private boolean isKnown;
                 });
                 return followed.contains(true)
                         ? new Finding.Traced<>(this::read)
-                        : Lookup.done(own, new Part(partition, hits, next, end, isKnown, Math.min(end, state.checkpoints().since())));
+                        : Lookup.done(
+                                own,
+                                new Part(
+                                        partition,
+                                        hits,
+                                        next,
+                                        end,
+                                        isKnown,
+                                        Math.min(end, state.checkpoints().since())));
             };
         }
     }

@@ -68,26 +68,34 @@ public final class TransferList {
                     ? WalletFields.tooNew(REFERENCE)
                     : Read.good(new EventPage(tenant, first, limit, form));
         }
-        EventPage.PartReader reader = (place, partitions) -> Plan.readAll(partitions, new PaymentLookup(tenant, reference, id, place, limit))
-.then(parts -> reference.isPresent() || parts.stream().anyMatch(PaymentLookup.Part::isKnown) ? rows(parts, form, place, tenant) : scanOlder(parts, new EventScan(tenant, place, limit, form)));
-return Read.good(new EventPage(tenant, first, limit, form, reader));
-}
+        EventPage.PartReader reader =
+                (place, partitions) -> Plan.readAll(partitions, new PaymentLookup(tenant, reference, id, place, limit))
+                        .then(parts -> reference.isPresent() || parts.stream().anyMatch(PaymentLookup.Part::isKnown)
+                                ? rows(parts, form, place, tenant)
+                                : scanOlder(parts, new EventScan(tenant, place, limit, form)));
+        return Read.good(new EventPage(tenant, first, limit, form, reader));
+    }
 
-private static Plan.Step<Wallets, List<EventScan.Part>> rows(List<PaymentLookup.Part> parts, Transfers form, EventCursor place, int tenant) {
-return Plan.each(parts, part -> withLegs(part, parts.get(0).partition()).map(hits -> {
-List<EventScan.Placed> rows = new ArrayList<>();
-hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
-return new EventScan.Part(part.partition(), rows, part.next(), part.end());
-}));
-}
+    private static Plan.Step<Wallets, List<EventScan.Part>> rows(
+            List<PaymentLookup.Part> parts, Transfers form, EventCursor place, int tenant) {
+        return Plan.each(
+                parts,
+                part -> withLegs(part, parts.get(0).partition()).map(hits -> {
+                    List<EventScan.Placed> rows = new ArrayList<>();
+                    hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
+                    return new EventScan.Part(part.partition(), rows, part.next(), part.end());
+                }));
+    }
 
-/** Earlier formats have no {@link PaymentIndex}, so an unknown id may still be in their part of the log. */
-private static Plan.Step<Wallets, List<EventScan.Part>> scanOlder(List<PaymentLookup.Part> parts, EventScan scan) {
-EventCut end = EventCut.BEGINNING;
-for (PaymentLookup.Part part : parts) { end = end.with(part.partition(), part.indexedAfter()); }
-EventCursor older = new EventCursor(scan.place().after(), Optional.of(end));
-return Plan.readAll(parts.size(), new EventScan(scan.tenant(), older, scan.limit(), scan.form()));
-}
+    /** Earlier formats have no {@link PaymentIndex}, so an unknown id may still be in their part of the log. */
+    private static Plan.Step<Wallets, List<EventScan.Part>> scanOlder(List<PaymentLookup.Part> parts, EventScan scan) {
+        EventCut end = EventCut.BEGINNING;
+        for (PaymentLookup.Part part : parts) {
+            end = end.with(part.partition(), part.indexedAfter());
+        }
+        EventCursor older = new EventCursor(scan.place().after(), Optional.of(end));
+        return Plan.readAll(parts.size(), new EventScan(scan.tenant(), older, scan.limit(), scan.form()));
+    }
 
     private static Plan.Step<Wallets, List<PaymentLookup.Hit>> withLegs(PaymentLookup.Part part, int first) {
         List<PaymentLookup.Hit> hits = new ArrayList<>(part.hits());

@@ -1,17 +1,16 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.features.wallet.money.CurrencyTables;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.money.CurrencyTables;
 import io.windlass.features.wallet.money.Registry;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Channels;
-import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -61,7 +60,8 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     private final LocalTransfer local = new LocalTransfer(this);
     private final AccountRow.Post post = new AccountRow.Post();
 
-    protected Wallets(TableSource source) { super(source);
+    protected Wallets(TableSource source) {
+        super(source);
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
         this.names = source.rows(NAMES);
@@ -263,7 +263,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     /** The handle that the next account to be opened gets. */
     public long nextHandle(int tenant, String accountId) {
-        return AccountProfile.handle(Slots.of(tenant, accountId), accounts.count() + 1L);
+        return AccountProfile.handle(tenant, accountId, accounts.count() + 1L);
     }
 
     public Optional<DecidedId> decided(Id128 source, Id128 id) {

@@ -1,19 +1,21 @@
 package io.windlass.features.wallet.money;
 
 import io.windlass.base.check.Invariant;
-import java.util.Optional;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
-import io.windlass.kernel.table.Rows;
-import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
 /** The currencies of one partition. */
 public abstract class CurrencyTables {
     private final Rows<Currency> currencies;
     private final Rows<Registry> registries;
 
-protected CurrencyTables(TableSource source) {        this.currencies = source.rows(Currency.ROWS);
+    protected CurrencyTables(TableSource source) {
+        this.currencies = source.rows(Currency.ROWS);
         this.registries = source.rows(Registry.ROWS);
-}
+    }
 
     public Registry registry() {
         return registries.find(Registry.KEY).orElse(Registry.EMPTY);
@@ -60,5 +62,4 @@ protected CurrencyTables(TableSource source) {        this.currencies = source.r
     public void advance(Registry registry) {
         registries.put(registry);
     }
-
 }

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.table.RowType;
 
 /**
@@ -29,5 +30,10 @@ public record AccountProfile(
 
     public static long handle(int slot, long number) {
         return (long) slot << RowType.NUMBER_BITS | number;
+    }
+
+    /** The handle of the account with this id and number. */
+    public static long handle(int tenant, String accountId, long number) {
+        return handle(Slots.of(tenant, accountId), number);
     }
 }

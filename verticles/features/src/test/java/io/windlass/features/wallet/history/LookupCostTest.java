@@ -68,8 +68,11 @@ class LookupCostTest {
         keep("GET /v1/audit/trial-balance", Map.of(), String.join(",", cut));
         keep("GET /v1/balances/sum", Map.of("prefix", PAYER), String.join(",", cut));
         wallet.carryAll();
-        samples.add(new Sample("unknown id", () -> wallet.call("GET /v1/transfers", Map.of("transaction_id", "none")), "'transfers':[]"));
-for (String field : List.of("transaction_id", "reference")) {
+        samples.add(new Sample(
+                "unknown id",
+                () -> wallet.call("GET /v1/transfers", Map.of("transaction_id", "none")),
+                "'transfers':[]"));
+        for (String field : List.of("transaction_id", "reference")) {
             samples.add(new Sample(
                     field, () -> wallet.call("GET /v1/transfers", Map.of(field, id)), "'reference':'" + id + "'"));
         }

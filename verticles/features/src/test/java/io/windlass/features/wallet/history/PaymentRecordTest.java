@@ -129,12 +129,13 @@ class PaymentRecordTest {
         has(wallet.read(BUYER, "/statement"), "'kind':'transfer','reference':'other'");
     }
 
-    @Test void aRefusalThatAnEarlierFormatHasNotListedIsFoundByItsId() {
-wallet.crossInRuns(false).transfer("old", "nobody", BUYER, "1.00");
-has(wallet.call("GET /v1/transfers", Map.of("transaction_id", "old")), "source-not-found");
-}
+    @Test
+    void aRefusalThatAnEarlierFormatHasNotListedIsFoundByItsId() {
+        wallet.crossInRuns(false).transfer("old", "nobody", BUYER, "1.00");
+        has(wallet.call("GET /v1/transfers", Map.of("transaction_id", "old")), "source-not-found");
+    }
 
-private List<String> amounts(Map<String, Object> query) {
+    private List<String> amounts(Map<String, Object> query) {
         List<String> amounts = new ArrayList<>();
         Map<String, Object> fields = new HashMap<>(query);
         do {

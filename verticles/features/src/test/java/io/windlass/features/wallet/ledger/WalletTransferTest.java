@@ -36,8 +36,8 @@ class WalletTransferTest {
                         + "\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
                         + "\"description\":\"\",\"metadata\":{},"
                         + "\"value_date\":null,\"hold_id\":null,\"legs\":[{\"leg\":0,"
-+ "\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
-+ "\"currency\":\"USD\",\"reversed\":\"0.00\"}]}",
+                        + "\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
+                        + "\"currency\":\"USD\",\"reversed\":\"0.00\"}]}",
                 lookUp("t-1", "bank"));
     }
 
