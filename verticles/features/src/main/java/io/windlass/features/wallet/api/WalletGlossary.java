@@ -74,11 +74,11 @@ public final class WalletGlossary {
                     posted: The balance of all finished transfers.
                     posted_customers: The part of the sum that is on accounts of customers.
                     prefix: The beginning of the ids of the accounts.
-            previous_position: The position of the account's event before it.
+                    previous_position: The position of the account's event before it.
                     protocol: The way the transfer took: inside one partition, or by Saga or TC/C.
                     reason: The reason, for those who read the history.
                     reference: A text of your own that finds the payment; several may share it.
-            remaining: The money that the hold still keeps.
+                    remaining: The money that the hold still keeps.
                     reversals: The newest transfers that gave money back.
                     reversed: The part of the amount that was given back.
                     reverses: The id of the transfer that this one gives back.
@@ -91,7 +91,7 @@ public final class WalletGlossary {
                     striped: False opens an external or system account in one partition only.
                     stripes: The number of partitions that a striped account has a part in.
                     sum: The sum of all posted balances, which is nothing.
-            sums: The balances of the accounts, added up for each currency.
+                    sums: The balances of the accounts, added up for each currency.
                     text: The movement in the format of hledger.
                     type: The type of the event.
                     time: The time of the event.
