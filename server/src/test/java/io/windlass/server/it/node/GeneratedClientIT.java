@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 @Tag("packages")
 class GeneratedClientIT {
+    private static final String PYTHON = System.getenv().getOrDefault("CLIENT_PYTHON", "python3");
     private static final Path SERVER = Project.root().resolve("server").resolve(Program.target());
     private static final String PRINTED = "25.00\ninsufficient-funds 25.00\n3000000000";
 
@@ -78,7 +79,7 @@ class GeneratedClientIT {
         try (RunningServer node = partitioned()) {
             generate(node, "python");
 
-            walk(node, List.of("python3", program("walk.py").toString()));
+            walk(node, List.of(PYTHON, program("walk.py").toString()));
         }
     }
 
@@ -98,7 +99,7 @@ class GeneratedClientIT {
                 assertEquals(
                         block("text"),
                         run(
-                                isPython ? "python3" : "node",
+                                isPython ? PYTHON : "node",
                                 List.of(source.toString().replace(".mts", ".mjs"))));
             }
         }

@@ -9,6 +9,7 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
 import io.windlass.features.wallet.history.EventTypes;
+import io.windlass.features.wallet.history.PaymentIndex;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.EndPart;
 import io.windlass.features.wallet.holds.ExpireHold;
@@ -21,6 +22,8 @@ import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.holds.TryPart;
 import io.windlass.features.wallet.ids.WalletBatches;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.ArchivalEvent;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
@@ -70,7 +73,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches {
+public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIndex.Indexing {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -103,6 +106,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                             HoldCommand.class,
                             ExpireHold.class,
                             ClaimIds.class,
+                            ArchivalCommand.class,
                             NameAccounts.class,
                             TakeRun.class,
                             AwaitFormat.class)
@@ -110,7 +114,10 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                     Stream.of(Crossings.CHANNELS.<Wallets>command()))
             .toList();
     private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
-                    EventTypes.ALL, RunTransfers.events(), List.of(Crossings.CHANNELS.<Wallets>event()))
+                    EventTypes.ALL,
+                    RunTransfers.events(),
+                    MessageTypes.<Event<Wallets>>of(ArchivalEvent.class),
+                    List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();
 
@@ -229,11 +236,12 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                 : List.of();
     }
 
-    /** Returns the commands that release expired holds. */
+    /** Returns the commands that release expired holds, and those that move rows to files. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
-        return Holds.of(committed).over(deadlines, DUE_MAX).stream()
-                .<Command<Wallets>>map(hold -> new ExpireHold(hold.id()))
+        return Stream.concat(
+                        Holds.of(committed).over(deadlines, DUE_MAX).stream().map(hold -> new ExpireHold(hold.id())),
+                        ArchivalCommand.due(committed))
                 .toList();
     }
 
