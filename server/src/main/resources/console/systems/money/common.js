@@ -14,6 +14,7 @@ const SUGGESTED = 100;
 /** @type {Record<string, import('../../core/ui.js').Tone>} */
 const TONES = {
   REQUIRES_ACTION: 'warn', PROCESSING: 'warn', UNKNOWN: 'warn', DRAFT: 'warn', HELD: 'warn', INQUIRY: 'warn',
+  FROZEN_ALL: 'bad',
   FROZEN_DEBIT: 'warn', FROZEN_CREDIT: 'warn', DELIVERED: 'good', CHARGED_BACK: 'bad', NO_SHOW: 'bad',
 };
 

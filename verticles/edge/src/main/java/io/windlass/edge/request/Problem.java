@@ -1,5 +1,6 @@
 package io.windlass.edge.request;
 
+import io.windlass.edge.json.TextSize;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
@@ -46,8 +47,13 @@ public record Problem(ProblemKind kind, String detail, Document members, long re
 
     /** Converts a rejection by a business rule. */
     public static Problem of(Rejected rejected) {
+        ProblemKind kind = ProblemKind.of(rejected.rejection());
+        boolean isLogged = rejected.rejection().isSometimesFinal() && TextSize.of(rejected.members()) > 0;
         return new Problem(
-                ProblemKind.of(rejected.rejection()), rejected.rejection().title(), rejected.members(), 0);
+                isLogged ? kind.withOutcome(ProblemKind.REJECTED) : kind,
+                rejected.rejection().title(),
+                rejected.members(),
+                0);
     }
 
     /** Converts a parse or validation error. */

@@ -77,7 +77,7 @@ public record ProblemKind(String code, int status, String title, String outcome,
 
     public static ProblemKind of(Unavailable.Reason reason) {
         if (reason == Unavailable.Reason.INTERNAL_ERROR) {
-            return INTERNAL_ERROR.notExecuted();
+            return INTERNAL_ERROR.withOutcome(NOT_EXECUTED);
         }
         if (reason == Unavailable.Reason.FAILED) {
             return INTERNAL_ERROR;
@@ -151,8 +151,8 @@ public record ProblemKind(String code, int status, String title, String outcome,
         out.text("retry", retry);
     }
 
-    private ProblemKind notExecuted() {
-        return new ProblemKind(code, status, title, NOT_EXECUTED, retry);
+    ProblemKind withOutcome(String other) {
+        return new ProblemKind(code, status, title, other, retry);
     }
 
     private static ProblemKind edge(String code, int status, String title) {

@@ -70,7 +70,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches {
+public final class WalletFeature implements WalletRuns, WalletBatches, WalletWaits {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -229,12 +229,13 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                 : List.of();
     }
 
-    /** Returns the commands that release expired holds. */
+    /** Returns the commands that release expired holds and locks. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
-        return Holds.of(committed).over(deadlines, DUE_MAX).stream()
-                .<Command<Wallets>>map(hold -> new ExpireHold(hold.id()))
-                .toList();
+        List<Command<Wallets>> due = new ArrayList<>();
+committed.stripes().expiredLocks(deadlines).forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
+        Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
+        return due;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.history.StandingHistory;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.holds.HoldRemark;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.OpenHoldGroup;
 import io.windlass.features.wallet.holds.TriedHold;
@@ -27,6 +28,7 @@ import io.windlass.features.wallet.runs.Voucher;
 import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.saga.TransferAcross;
+import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
@@ -55,7 +57,7 @@ public final class WalletState extends Wallets {
                     Crossings.CHANNELS.all(),
                     Stripes.TABLES,
                     List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN),
-                    List.of(Crossings.RUNS, Decision.ROWS))
+                    List.of(Crossings.RUNS, Decision.ROWS, StripeLock.ROWS, HoldRemark.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -117,5 +119,10 @@ public final class WalletState extends Wallets {
     @Override
     public List<BusinessEvent> businessEvents(WalletEvent event, Moment moment) {
         return BusinessEvents.of(event, moment, this);
+    }
+
+    /** False only if no money is reserved for a request between partitions. */
+    boolean hasInFlight() {
+        return hasBegunAny() || groups.hasBranches() || holds.hasParts();
     }
 }

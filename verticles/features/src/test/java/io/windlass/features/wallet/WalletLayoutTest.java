@@ -9,6 +9,8 @@ import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.accounts.StripingCommand;
+import io.windlass.features.wallet.accounts.StripingEvent;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.holds.HoldSamples;
 import io.windlass.features.wallet.ledger.ClaimIds;
@@ -154,6 +156,8 @@ class WalletLayoutTest {
                         new TransferRefused.Party(0, "bob")));
         samples.put("CurrencyRegistered", new CurrencyEvent.CurrencyRegistered(2, 165, 3, "POINT", "Point"));
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));
+        samples.put(
+                "StripeLocked", new StripingEvent.StripeLocked(new StripingCommand.LockStripe(UUID.value(), 7, true)));
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(HoldSamples.all());

@@ -39,6 +39,11 @@ public interface Rejection {
         return false;
     }
 
+    /** Whether only some commands log the refusal. Their answers alone have members, which name the logged event. */
+    default boolean isSometimesFinal() {
+        return false;
+    }
+
     /** The error code, for example {@code insufficient-funds}. */
     default String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

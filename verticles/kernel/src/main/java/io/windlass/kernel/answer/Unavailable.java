@@ -18,6 +18,10 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     public static final Unavailable UNDER_WAY = new Unavailable(
             Reason.OUTCOME_UNKNOWN, "the change has not reached every partition yet: send the same request again");
 
+    /** The answer to a request that has waited in vain for earlier ones. */
+    public static final Unavailable IN_FLIGHT = new Unavailable(
+            Reason.OVERLOADED, "the outcome depends on requests in flight: send the same request again later");
+
     /** The reason for which a request cannot be served now. */
     public enum Reason {
         /** The node is overloaded; nothing was executed. */

@@ -109,4 +109,9 @@ public sealed interface PackedCommands<S> permits Packed, PackedItems {
     default OptionalInt chargedTenant() {
         return OptionalInt.empty();
     }
+
+    /** The round in which a command is routed, from 0. A round begins when the one before has its results. */
+    default int round(int index) {
+        return 0;
+    }
 }

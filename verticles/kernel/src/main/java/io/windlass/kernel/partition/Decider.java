@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.partition.events.EventCodec;
@@ -139,18 +140,25 @@ final class Decider {
             return true;
         }
         S state = run.hosted().decided();
+        boolean isFast = isFast(run);
         for (int i = 0; i < count; i++) {
             int index = run.take();
-            if (!isUsual(run, state, index)) {
+            if (!isFast || !isUsual(run, state, index)) {
                 run.promiseBefore(builder, outcomes);
                 if (!decide(run, index)) {
                     run.giveBack();
                     return false;
                 }
+                isFast = isFast(run);
             }
         }
         run.promise(builder, outcomes);
         return true;
+    }
+
+    /** The steps of other partitions never wait: others wait for them. */
+    private boolean isFast(PackedRun<?> run) {
+        return run.packed() instanceof IncomingRun<?> || inbox.waits().isClear(run.hosted());
     }
 
     /**
@@ -202,7 +210,11 @@ final class Decider {
         Moment moment = builder.next();
         Optional<Outcome<S>> written;
         try {
-            written = write(waiting, moment);
+            Optional<Outcome<S>> outcome = fetching.decide(waiting, moment);
+            if (outcome.isPresent() && inbox.waits().add(waiting, outcome.get())) {
+                return true;
+            }
+            written = write(outcome);
         } catch (RuntimeException | Error e) {
             refuse(e, waiting.onReply());
             return true;
@@ -221,9 +233,8 @@ final class Decider {
         return true;
     }
 
-    /** Decides a command and writes its events; empty if they need the next frame. */
-    private <S> Optional<Outcome<S>> write(WaitingCommand<S> waiting, Moment moment) {
-        Optional<Outcome<S>> outcome = fetching.decide(waiting, moment);
+    /** Writes the events of an outcome; empty if they need the next frame. */
+    private <S> Optional<Outcome<S>> write(Optional<Outcome<S>> outcome) {
         if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
             return outcome;
         }

@@ -26,6 +26,7 @@ final class Inbox {
     private final int capacity;
     private final long bytesMax;
     private final MemoryPool pool;
+    private final Waits waits;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
     private final ArrayDeque<InboxItem> parked = new ArrayDeque<>();
     private final Set<Object> parkedLanes = new HashSet<>();
@@ -43,6 +44,18 @@ final class Inbox {
         this.capacity = limits.inboxCommands();
         this.bytesMax = limits.inboxBytes();
         this.pool = limits.budget().commands();
+        this.waits = new Waits(limits);
+    }
+
+    Waits waits() {
+        return waits;
+    }
+
+    /** Returns the commands that wait for a passing state to the front, if one has passed. */
+    void wake() {
+        if (waits.isDue()) {
+            addFirst(waits.takeAll());
+        }
     }
 
     /** Whether an item can be taken now. */
@@ -123,6 +136,7 @@ final class Inbox {
     /** Sets whether another node leads. While one does, all commands are refused. */
     void elsewhere(boolean decides) {
         unpark();
+        addFirst(waits.takeAll());
         elsewhere = decides;
         if (decides) {
             clear(Reason.NO_LEADER, ELSEWHERE);
@@ -160,8 +174,9 @@ final class Inbox {
 
     /** The shared counter follows now and then, since an update for each command would be slow. */
     private void report() {
-        pool.acquire(bytes - reportedBytes);
-        reportedBytes = bytes;
+        long used = bytes + waits.bytes();
+        pool.acquire(used - reportedBytes);
+        reportedBytes = used;
     }
 
     /** Refuses all commands that arrived before the monotonic time {@code before}. */
@@ -171,6 +186,7 @@ final class Inbox {
         while (!waiting.isEmpty() && waiting.peek().since() - before < 0) {
             refuse(Reason.NO_LEADER, "no leader answered in time: try again");
         }
+        addFirst(waits.expire(before));
     }
 
     private void refuse(Reason reason, String detail) {
@@ -192,6 +208,7 @@ final class Inbox {
     /** Refuses everything. */
     private void clear(Reason reason, String detail) {
         unpark();
+        addFirst(waits.takeAll());
         while (!waiting.isEmpty()) {
             refuse(reason, detail);
         }

@@ -64,7 +64,11 @@ final class Outcomes {
 
     /** Keeps a reply back until {@code isReady} holds. */
     void defer(WaitingCommand<?> waiting, Reply reply, BooleanSupplier isReady) {
-        deferred.add(new Deferred(waiting, reply, isReady));
+        if (isReady.getAsBoolean()) {
+            waiting.onReply().accept(reply);
+        } else {
+            deferred.add(new Deferred(waiting, reply, isReady));
+        }
     }
 
     /** Sends the deferred replies that are ready, in their order. */

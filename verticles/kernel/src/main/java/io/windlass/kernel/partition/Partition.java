@@ -321,6 +321,7 @@ public final class Partition implements Consensus.Listener {
         applied.advance(events, place);
         observer.reached(inTerm, applied.end().sequence(), digest());
         upkeep.committed(events);
+        inbox.wake();
         hosts.publish(observer);
         inFlight.remove(inTerm, events)
                 .ifPresent(frame -> frame.commit(observer, world.clock().monotonicNanos()));

@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.feature.Feature;
@@ -19,6 +20,9 @@ final class PackedCall<S> {
     private final List<PartitionVerticle> partitions;
     private final Forwarding forwarding;
     private final Submissions submissions;
+    private int round;
+    private boolean hasLater;
+    private boolean isLate;
 
     PackedCall(Feature<S> feature, PackedCommands<S> packed, Submissions submissions) {
         this.feature = feature;
@@ -54,8 +58,18 @@ final class PackedCall<S> {
             home.put(() -> refuse(packed, NodeReplies.failed(), onDone));
             return;
         }
+        long begun = System.nanoTime();
         IndexesByPartition.Sender sender = (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
-        new ReadBefore<>(feature, packed, partitions, forwarding, home).start(() -> shares.send(home, sender, onDone));
+        new ReadBefore<>(feature, packed, partitions, forwarding, home)
+                .start(() -> shares.send(home, sender, hasLater ? () -> nextRound(home, onDone, begun) : onDone));
+    }
+
+    /** A round that took long may have left commands pending, which the later ones depend on. */
+    private void nextRound(Mailbox<Runnable> home, Runnable onDone, long begun) {
+        isLate = System.nanoTime() - begun
+                > partitions.get(0).settings().limits().waitNanos() / 4;
+        round++;
+        route(home, onDone);
     }
 
     private void send(int partition, int[] indexes, Mailbox<Runnable> home, Runnable onEnded) {
@@ -85,7 +99,16 @@ final class PackedCall<S> {
     /** The indexes of each partition's commands; those that touch several are refused. */
     private IndexesByPartition split() {
         IndexesByPartition shares = new IndexesByPartition(partitions.size(), packed.count());
+        hasLater = false;
         for (int i = 0; i < packed.count(); i++) {
+            if (isLate && packed.round(i) >= round) {
+                packed.answered(i, Unavailable.IN_FLIGHT, false);
+                continue;
+            }
+            if (packed.round(i) != round) {
+                hasLater |= packed.round(i) > round;
+                continue;
+            }
             int partition = decides(packed, i, partitions);
             if (partition == PackedCommands.SEVERAL) {
                 packed.answered(i, NodeReplies.across().answer(), false);

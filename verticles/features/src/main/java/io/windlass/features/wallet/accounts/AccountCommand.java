@@ -153,8 +153,7 @@ public sealed interface AccountCommand extends WalletCommand {
             if (limit == now.overdraftLimit()) {
                 return asItIs(state, account, moment);
             }
-            boolean covers = now.posted() - now.held() >= -limit;
-            if (!covers || now.nextLimit(0).overflowsBy(limit)) {
+            if (now.nextLimit(0).overflowsBy(limit)) {
                 return WalletCommand.refused(WalletRejection.INVALID_STATE_TRANSITION);
             }
             return Outcome.logged(new AccountEvent.LimitSet(AccountChange.of(account, now.nextLimit(limit))));

@@ -11,14 +11,20 @@ import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Direction;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.standing.StripeLock;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -137,6 +143,24 @@ public sealed interface StripingCommand extends WalletCommand {
                     reported,
                     changed(home, next),
                     new StripingEvent.StripesOrdered(home.profile().handle(), next, false)));
+        }
+    }
+
+    /** Takes or releases a {@link StripeLock}. */
+    @Message(value = 0x0136, format = 4)
+    record LockStripe(Id128 name, long owner, boolean isLocked) implements StripingCommand, FreesSpace {
+        
+
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            Optional<StripeLock> lock = state.stripes().locks().find(name);
+            boolean isOwn = lock.filter(one -> one.owner() == owner).isPresent();
+            if (isOwn == isLocked) {
+                return Outcome.answered(Answer.done());
+            }
+            return isLocked && lock.isPresent()
+                    ? Outcome.answered(Unavailable.IN_FLIGHT)
+                    : Outcome.logged(new StripingEvent.StripeLocked(this));
         }
     }
 }

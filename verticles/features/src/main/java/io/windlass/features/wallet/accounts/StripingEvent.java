@@ -11,6 +11,7 @@ import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
@@ -124,6 +125,26 @@ public sealed interface StripingEvent extends WalletEvent {
         state.stripes().keep(home, home.homeHandle());
         for (int other : home.others()) {
             state.channels().send(moment, ChannelAddress.of(other, Crossings.SYSTEM), message);
+        }
+    }
+
+    /** A stripe was locked or released. */
+    @Message(value = 0x01B6, format = 4)
+    record StripeLocked(StripingCommand.LockStripe cause) implements StripingEvent {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            if (cause.isLocked()) {
+                state.stripes()
+                        .locks()
+                        .put(new StripeLock(cause.name(), cause.owner(), moment.timeNanos() + StripeLock.NANOS));
+            } else {
+                state.stripes().locks().remove(cause.name());
+            }
+        }
+
+        @Override
+        public Command<Wallets> cause(Wallets state) {
+            return cause;
         }
     }
 }

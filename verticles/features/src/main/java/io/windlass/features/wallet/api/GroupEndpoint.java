@@ -2,7 +2,9 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -39,7 +41,14 @@ final class GroupEndpoint {
             "/v1/transfers/group",
             Endpoint.Scope.WRITE,
             "Executes several transfers and hold operations atomically",
-            List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT, WalletFields.DESCRIPTION, WalletFields.METADATA),
+            List.of(
+                    WalletFields.GROUP_ID,
+                    LEGS,
+                    WalletFields.WAIT,
+                    WalletFields.DESCRIPTION,
+                    WalletFields.METADATA,
+                    Split.TOTAL,
+                    Split.CURRENCY),
             Optional.of(WalletFields.GROUP_ID),
             new Verb.Submit<>(
                     WalletResults.GROUP, List.of(Answer.Success.DONE, Answer.Success.PENDING), GroupEndpoint::read));
@@ -47,11 +56,27 @@ final class GroupEndpoint {
     private GroupEndpoint() {}
 
     private static Read<Verb.Intent<Wallets>> read(Request request) {
+        int bytes = request.get(LEGS).stream()
+                .flatMap(leg -> leg.remark().stream())
+                .mapToInt(Remark::bytes)
+                .sum();
+        if (bytes > Metadata.COMMAND_BYTES) {
+            return Read.bad(
+                    WalletFields.METADATA_TOO_LARGE,
+                    LEGS.name(),
+                    "the descriptions and metadata of all legs hold at most 8 KiB");
+        }
+        return bytes > 0 && !request.writes(Remark.FORMAT)
+                ? WalletEndpoints.tooNew(request)
+                : Split.of(request, request.get(LEGS)).then(legs -> intent(request, legs));
+    }
+
+    private static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all) {
         CommandId id = CommandId.of(request.get(WalletFields.GROUP_ID));
         boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
         List<HoldLeg> legs = new ArrayList<>();
         long sum = 0;
-        for (LegsType.Wanted wanted : request.get(LEGS)) {
+        for (LegsType.Wanted wanted : all) {
             Read<HoldLeg> read = leg(request, legs.size(), wanted);
             if (read instanceof Read.Bad<HoldLeg> bad) {
                 return new Read.Bad<>(bad.why());
@@ -71,7 +96,7 @@ final class GroupEndpoint {
                         "a hold of the first payer has the id of the group: use another hold_id");
             }
         }
-        legs.set(0, legs.get(0).with(Note.of(request)));
+        legs.set(0, legs.get(0).with(Note.of(request).ofLeg(all.get(0).remark())));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(
@@ -95,7 +120,8 @@ final class GroupEndpoint {
         if (from.equals(to)) {
             return Read.bad(Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
         }
-        HoldLeg leg = new HoldLeg(index, wanted.op(), from, to, 0, 0, terms(wanted));
+        HoldLeg leg =
+                new HoldLeg(index, wanted.op(), from, to, 0, 0, terms(wanted)).with(Note.NONE.ofLeg(wanted.remark()));
         String amount = wanted.text(WalletFields.AMOUNT);
         String code = wanted.text(WalletFields.CURRENCY);
         if (code.isEmpty()) {

@@ -14,6 +14,7 @@ import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -54,7 +55,9 @@ final class HoldEndpoints {
                             WalletFields.AMOUNT,
                             WalletFields.CURRENCY,
                             WalletFields.NEW_HOLD,
-                            WalletFields.EXPIRES_IN),
+                            WalletFields.EXPIRES_IN,
+                            WalletFields.DESCRIPTION,
+                            WalletFields.METADATA),
                     new Verb.Submit<>(
                             WalletResults.HOLD,
                             List.of(Answer.Success.CREATED, Answer.Success.PENDING),
@@ -111,7 +114,11 @@ final class HoldEndpoints {
         long seconds = request.find(WalletFields.EXPIRES_IN).orElse(USUAL_SECONDS);
         return TransferEndpoints.transfer(request, WalletFields.NEW_HOLD, from, to)
                 .then(order -> {
-                    PlaceHold hold = new PlaceHold(order, seconds);
+                    Note note = Note.of(request);
+                    if (note.hasText() && !request.writes(Remark.FORMAT)) {
+                        return WalletEndpoints.tooNew(request);
+                    }
+                    PlaceHold hold = new PlaceHold(note.hasText() ? order.with(note) : order, seconds);
                     return Read.good(new Verb.Intent<>(
                             route(request, from, to), hold, partition -> new HoldAcross(hold, partition, true)));
                 });
@@ -179,13 +186,14 @@ final class HoldEndpoints {
         public Finding<Wallets> ask(Wallets committed, Moment now) {
             Optional<Hold> open = Holds.of(committed).find(id);
             if (open.isPresent()) {
-                return new Finding.Found<>(Answer.done(HoldDocument.of(open.get(), Hold.Status.HELD, committed, now)));
+                return new Finding.Found<>(
+                        Answer.done(HoldDocument.open(open.get(), Hold.Status.HELD, committed, now)));
             }
             Optional<HoldClaim> claim = Holds.of(committed).claimOf(id);
             if (claim.isPresent()) {
                 Hold.Status status = claim.get().isNew() ? Hold.Status.PENDING : Hold.Status.HELD;
                 return new Finding.Found<>(
-                        Answer.done(HoldDocument.of(claim.get().hold(), status, committed, now)));
+                        Answer.done(HoldDocument.open(claim.get().hold(), status, committed, now)));
             }
             long begun = committed.begun(id.account(), id.hold());
             if (begun != 0) {

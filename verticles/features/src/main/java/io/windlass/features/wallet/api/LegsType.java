@@ -1,6 +1,8 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
@@ -8,18 +10,24 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The field type of a group's legs: objects with the fields of their {@code op}. */
 final class LegsType implements FieldType<List<LegsType.Wanted>> {
     private static final int LEGS_MIN = 2;
-    private static final int LEGS_MAX = 64;
+    static final int LEGS_MAX = 64;
     private static final String OP = "op";
+    private static final Map<HoldLeg.Op, List<Field<?>>> FIELDS =
+            Stream.of(HoldLeg.Op.values()).collect(Collectors.toMap(op -> op, LegsType::fields));
 
     /** A requested leg whose fields have been validated individually. */
     record Wanted(HoldLeg.Op op, Map<String, Object> values) implements NameHolder {
@@ -36,6 +44,21 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             return (String) values.getOrDefault(field.name(), "");
         }
 
+        Optional<Remark> remark() {
+            return Remark.of(text(WalletFields.DESCRIPTION), (Metadata)
+                    values.getOrDefault(WalletFields.METADATA.name(), Metadata.NONE));
+        }
+
+        boolean isRest() {
+            return (Boolean) values.getOrDefault(Split.REST.name(), false);
+        }
+
+        Wanted withAmount(String amount) {
+            Map<String, Object> all = new TreeMap<>(values);
+            all.put(WalletFields.AMOUNT.name(), amount);
+            return new Wanted(op, all);
+        }
+
         long seconds() {
             return (Long) values.getOrDefault(WalletFields.EXPIRES_IN.name(), HoldEndpoints.USUAL_SECONDS);
         }
@@ -46,8 +69,22 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     }
 
     private static List<Field<?>> fields(HoldLeg.Op op) {
+        FieldType<String> word = FieldTypes.choice(List.of(op.word()), Function.identity());
+        List<Field<?>> all = new ArrayList<>();
+        all.add(op == HoldLeg.Op.TRANSFER ? Field.optional(OP, word, op.word()) : Field.body(OP, word, op.word()));
+        all.addAll(ownFields(op));
+        if (Split.counts(op)) {
+            all.addAll(List.of(Split.PERCENT, Split.REST));
+        }
+        if (op != HoldLeg.Op.VOID) {
+            all.addAll(List.of(WalletFields.DESCRIPTION, WalletFields.METADATA));
+        }
+        return all;
+    }
+
+    private static List<Field<?>> ownFields(HoldLeg.Op op) {
         return switch (op) {
-            case TRANSFER -> List.of(WalletFields.FROM, WalletFields.TO, WalletFields.AMOUNT, WalletFields.CURRENCY);
+            case TRANSFER -> List.of(WalletFields.FROM, WalletFields.TO, WalletFields.PART, WalletFields.CURRENCY);
             case HOLD ->
                 List.of(
                         WalletFields.LEG_HOLD,
@@ -88,7 +125,8 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             Object word = leg.containsKey(OP) ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();
             for (HoldLeg.Op op : HoldLeg.Op.values()) {
                 if (op.word().equals(word)) {
-                    return leg(op, leg);
+                    return members("a leg with the op " + op.word(), FIELDS.get(op), leg)
+                            .then(values -> Split.checked(new Wanted(op, values)));
                 }
             }
         }
@@ -98,18 +136,19 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
                 "each of " + name + " must be an object whose op is transfer, hold, capture or void");
     }
 
-    private static Read<Wanted> leg(HoldLeg.Op op, Map<?, ?> leg) {
-        List<String> names = fields(op).stream().map(Field::name).toList();
+    /** Reads an object that has no other members than {@code fields}. */
+    static Read<Map<String, Object>> members(String subject, List<Field<?>> fields, Map<?, ?> leg) {
+        List<String> names = fields.stream().map(Field::name).toList();
         for (Object member : leg.keySet()) {
-            if (!member.equals(OP) && !names.contains(member)) {
+            if (!names.contains(member)) {
                 return Read.bad(
                         FieldType.UNKNOWN_FIELD,
                         Malformed.escaped(member.toString()),
-                        "a leg with the op " + op.word() + " has only the fields " + names);
+                        subject + " has only the fields " + names);
             }
         }
         Map<String, Object> values = new TreeMap<>();
-        for (Field<?> field : fields(op)) {
+        for (Field<?> field : fields) {
             Object raw = leg.get(field.name());
             if (raw == null && field.missing().isPresent()) {
                 return new Read.Bad<>(field.missing().orElseThrow());
@@ -122,13 +161,15 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
                 values.put(field.name(), ((Read.Good<?>) read).value());
             }
         }
-        return Read.good(new Wanted(op, values));
+        return Read.good(values);
     }
 
     @Override
     public Document schema() {
-        List<Document> kinds =
-                Stream.of(HoldLeg.Op.values()).map(LegsType::schema).toList();
+        // Generators name a class after the title, and "void" alone is a reserved word.
+        List<Document> kinds = Stream.of(HoldLeg.Op.values())
+                .map(op -> schema(op.word() + "_leg", fields(op)))
+                .toList();
         return out -> {
             out.text("type", "array");
             out.number("minItems", LEGS_MIN);
@@ -137,25 +178,22 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         };
     }
 
-    private static Document schema(HoldLeg.Op op) {
-        List<String> required = new ArrayList<>(op == HoldLeg.Op.TRANSFER ? List.of() : List.of(OP));
-        fields(op).stream().filter(field -> field.missing().isPresent()).forEach(field -> required.add(field.name()));
+    static Document schema(String title, List<Field<?>> fields) {
+        List<String> required = fields.stream()
+                .filter(field -> field.missing().isPresent())
+                .map(Field::name)
+                .toList();
         return out -> {
-            // Generators name a class after the title, and "void" alone is a reserved word.
-            out.text("title", op.word() + "_leg");
+            out.text("title", title);
             out.text("type", "object");
-            out.object("properties", properties -> properties(properties, op));
+            out.object("properties", properties -> properties(properties, fields));
             out.texts("required", required);
             out.flag("additionalProperties", false);
         };
     }
 
-    private static void properties(DocumentWriter out, HoldLeg.Op op) {
-        out.object(OP, word -> {
-            word.text("type", "string");
-            word.texts("enum", List.of(op.word()));
-        });
-        for (Field<?> field : fields(op)) {
+    private static void properties(DocumentWriter out, List<Field<?>> fields) {
+        for (Field<?> field : fields) {
             out.object(field.name(), schema -> {
                 field.type().schema().write(schema);
                 if (field.read(field.example()) instanceof Read.Good<?> good && good.value() instanceof String) {

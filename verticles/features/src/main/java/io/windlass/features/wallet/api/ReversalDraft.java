@@ -6,6 +6,7 @@ import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -17,6 +18,9 @@ import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Access;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
@@ -24,33 +28,64 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
 
+    static final Field<Boolean> FORCE = Field.optional("force", FieldTypes.flag(), "false");
+
+    /** A forced reversal creates debt, as an overdraft limit does. */
+    static final Access ACCESS = new Access.Raised(
+            Endpoint.Scope.WRITE,
+            Endpoint.Scope.OPERATE,
+            List.of(new Access.Condition<>(FORCE, isForced -> isForced, "true")));
+
     private final Request request;
     private final int tenant;
     private final CommandId original;
     private final CommandId id;
     private final Optional<String> amount;
+    private final List<LegAmount> amounts;
+    private final Optional<Long> leg;
+    private final int marks;
 
     private ReversalDraft(Request request) {
         this.request = request;
         this.tenant = request.tenant();
         this.original = CommandId.of(request.get(WalletFields.REVERSED));
         this.id = CommandId.of(request.get(WalletFields.REVERSAL_ID));
-        this.amount = request.find(WalletFields.PART);
+        this.amounts = request.find(LegAmount.FIELD).orElse(List.of());
+        Optional<LegAmount> only = amounts.stream().findFirst().filter(any -> amounts.size() == 1);
+        this.amount = only.map(LegAmount::amount).or(() -> request.find(WalletFields.PART));
+        this.leg = only.map(LegAmount::leg).or(() -> request.find(WalletFields.LEG));
+        this.marks = request.find(FORCE).orElse(false) ? Note.FORCED : 0;
     }
 
     static Read<Plan<Wallets>> read(Request request) {
         ReversalDraft draft = new ReversalDraft(request);
+        if (request.find(LegAmount.FIELD).isPresent()
+                && (draft.amounts.isEmpty()
+                        || !draft.agrees(WalletFields.PART, draft.amount)
+                        || !draft.agrees(WalletFields.LEG, draft.leg))) {
+            return Read.bad(FieldType.INVALID_FIELD, "legs", "legs names at least one leg, in place of leg and amount");
+        }
+        if (draft.marks != 0 && !request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, "")) {
+            return Read.bad(Malformed.FORBIDDEN, "", "force needs wallet:write as well as wallet:operate");
+        }
+        if (draft.marks != 0 && !request.writes(Remark.FORMAT)) {
+            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
+        }
         WantedPayment wanted = new WantedPayment(
                 request,
                 request.get(WalletFields.FROM),
@@ -86,7 +121,7 @@ final class ReversalDraft {
         if (paid.isEmpty()) {
             return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
-        if (request.find(WalletFields.LEG).orElse(0L) != 0) {
+        if (leg.orElse(0L) != 0 || amounts.size() > 1) {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
         }
         Transfer transfer = paid.get().transfer;
@@ -118,7 +153,7 @@ final class ReversalDraft {
         if (!found.hasMoved() || found.legs().isEmpty()) {
             return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
-        Optional<Long> leg = request.find(WalletFields.LEG);
+
         Optional<String> to = request.find(WalletFields.PAID);
         List<Transaction.Part> parts = found.legs().stream()
                 .filter(part -> leg.orElse((long) part.leg()) == part.leg())
@@ -129,16 +164,24 @@ final class ReversalDraft {
                     leg.isPresent() ? WalletFields.LEG : WalletFields.PAID,
                     "no leg that has moved money has this index and receiver");
         }
+        if (amounts.size() > 1) {
+            return partial(found, parts);
+        }
         if (parts.size() == 1) {
             return single(parts.get(0).transfer(), parts.get(0).money(), reversed(found, parts.get(0)), this::route);
         }
         return amount.isPresent()
-                ? invalid(WalletFields.LEG, "an amount goes back from one leg of a group: name it with leg")
+                ? invalid(
+                        WalletFields.LEG, "an amount goes back from one leg of a group: name it with leg, or use legs")
                 : group(found, parts);
     }
 
     private Note.Original reversed(Transaction found, Transaction.Part part) {
-        return new Note.Original(original, part.transfer().amount(), amount.isEmpty(), Optional.of(found.key(part)));
+        return new Note.Original(
+                original,
+                part.transfer().amount(),
+                amount.isEmpty() && amounts.isEmpty(),
+                Optional.of(found.key(part)));
     }
 
     /** A missing amount becomes 0, which the paying partition replaces with the whole remainder. */
@@ -152,7 +195,7 @@ final class ReversalDraft {
         Transfer reversal = back(
                 transfer,
                 ((Read.Good<Long>) units).value(),
-                Note.ofTransfer(request, List.of()).reversing(Optional.of(reversed)));
+                Note.ofTransfer(request, List.of()).marked(marks).reversing(Optional.of(reversed)));
         return Plan.submit(GuardedRequest.of(
                 Catalog.of(request),
                 reversal,
@@ -168,12 +211,20 @@ final class ReversalDraft {
      */
     private Step<Wallets, Answer> group(Transaction found, List<Transaction.Part> parts) {
         boolean isAnyLeft = parts.stream().anyMatch(part -> part.restBefore(id) > 0);
+        return group(
+                found,
+                parts,
+                part -> isAnyLeft ? part.restBefore(id) : part.transfer().amount());
+    }
+
+    private Step<Wallets, Answer> group(
+            Transaction found, List<Transaction.Part> parts, Function<Transaction.Part, Long> amountOf) {
         List<Transfer> legs = new ArrayList<>();
         for (int i = parts.size() - 1; i >= 0; i--) {
             Transaction.Part part = parts.get(i);
-            long units = isAnyLeft ? part.restBefore(id) : part.transfer().amount();
+            long units = amountOf.apply(part);
             if (units > 0) {
-                Note note = legs.isEmpty() ? Note.of(request) : Note.NONE;
+                Note note = legs.isEmpty() ? Note.of(request).marked(marks) : Note.NONE;
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }
@@ -182,11 +233,38 @@ final class ReversalDraft {
                 .ofTransfers(legs));
     }
 
+    /** Reverses the named amounts of several legs. */
+    private Step<Wallets, Answer> partial(Transaction found, List<Transaction.Part> parts) {
+        Map<Integer, Long> byLeg = new HashMap<>();
+        for (LegAmount one : amounts) {
+            Optional<Transaction.Part> part =
+                    parts.stream().filter(any -> any.leg() == one.leg()).findFirst();
+            if (part.isEmpty() || byLeg.containsKey(part.get().leg())) {
+                return invalid(LegAmount.FIELD, "the leg " + one.leg() + " has moved no money, or is named twice");
+            }
+            Read<Long> units = Amounts.positive("legs", one.amount(), part.get().money());
+            if (units instanceof Read.Bad<Long> bad) {
+                return Plan.refuse(bad.why());
+            }
+            byLeg.put(part.get().leg(), ((Read.Good<Long>) units).value());
+        }
+        if (byLeg.values().stream().reduce(0L, (sum, units) -> sum < 0 ? sum : sum + units) < 0) {
+            return invalid(LegAmount.FIELD, "the legs add up to more than 2^63-1");
+        }
+        return group(found, parts, part -> byLeg.getOrDefault(part.leg(), 0L));
+    }
+
     private Transfer back(Transfer transfer, long units, Note note) {
         return new Transfer(id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
     }
 
     private static Step<Wallets, Answer> invalid(Field<?> field, String detail) {
         return Plan.refuse(new Malformed(FieldType.INVALID_FIELD, field.name(), detail));
+    }
+
+    /** Whether a field beside {@code legs} is missing, or repeats its only item. */
+    private <T> boolean agrees(Field<T> field, Optional<T> value) {
+        return request.find(field).isEmpty()
+                || (amounts.size() == 1 && request.find(field).equals(value));
     }
 }

@@ -4,10 +4,12 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountState;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
@@ -17,6 +19,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -35,12 +38,14 @@ final class StripedChange implements Plan<Wallets> {
     private final AccountCommand.Target target;
     private final Id128 name;
     private final boolean isStriped;
+    private final Request request;
     private AccountCommand command;
 
     private StripedChange(Request request, long ifVersion, Function<AccountCommand.Target, AccountCommand> action) {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
 
         this.action = action;
+        this.request = request;
         this.target = new AccountCommand.Target(request.tenant(), ifVersion, accountId);
         this.name = Wallets.name(request.tenant(), accountId);
         this.isStriped = Catalog.of(request).isStriped(name);
@@ -51,6 +56,11 @@ final class StripedChange implements Plan<Wallets> {
     static Plan<Wallets> of(Request request, Function<AccountCommand.Target, AccountCommand> action) {
         long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
         StripedChange change = new StripedChange(request, ifVersion, action);
+        if (change.command instanceof AccountCommand.FreezeAccount freeze
+                && freeze.direction() == Direction.ALL
+                && !request.writes(Remark.FORMAT)) {
+            return count -> Plan.refuse(FormatFeature.TOO_NEW);
+        }
         Optional<String> tags = request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
         if (tags.isEmpty()) {
             return count -> Plan.submit(change.intent());
@@ -89,7 +99,17 @@ final class StripedChange implements Plan<Wallets> {
         boolean hasCondition = closes() || target.ifVersion() != AccountCommand.ANY_VERSION;
         Step<Wallets, Answer> checked =
                 hasCondition ? StripedAccount.read(name, partitions).map(this::check) : Plan.done(Plan.OK);
-        return checked.then(() -> Plan.submit(route(), command))
+        if (target.ifVersion() == AccountCommand.ANY_VERSION || !request.writes(Remark.FORMAT)) {
+            return checked.then(() -> change(partitions));
+        }
+        LockedStripes locked =
+                new LockedStripes(name, request.timeNanos() ^ command.toString().hashCode(), partitions);
+        return checked.then(() ->
+                locked.run(account -> Plan.<Wallets, Answer>done(check(account)).then(() -> change(partitions))));
+    }
+
+    private Step<Wallets, Answer> change(int partitions) {
+        return Plan.submit(route(), command)
                 .then(() -> whenAlike(name, partitions))
                 .map(this::changed);
     }

@@ -99,7 +99,7 @@ final class TransferEndpoints {
                     118,
                     Endpoint.Method.POST,
                     "/v1/transfers/{transfer_id}/reverse",
-                    Endpoint.Scope.WRITE,
+                    ReversalDraft.ACCESS,
                     "Reverses a transfer, a capture or a group, in full or in part",
                     List.of(
                             WalletFields.REVERSED,
@@ -110,7 +110,9 @@ final class TransferEndpoints {
                             WalletFields.DESCRIPTION,
                             WalletFields.METADATA,
                             WalletFields.LEG,
-                            WalletFields.CAPTURED),
+                            WalletFields.CAPTURED,
+                            LegAmount.FIELD,
+                            ReversalDraft.FORCE),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
                             WalletResults.TRANSFER,

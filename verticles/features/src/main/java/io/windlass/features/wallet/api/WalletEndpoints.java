@@ -1,9 +1,13 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.legacy.AwaitFormat;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +20,7 @@ public final class WalletEndpoints {
                     EventEndpoints.ALL,
                     TransferEndpoints.ALL,
                     HoldEndpoints.ALL,
-                    List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY),
+                    List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY, SweepEndpoint.ONLY),
                     CurrencyEndpoints.ALL)
             .flatMap(List::stream)
             .toList();
@@ -36,5 +40,10 @@ public final class WalletEndpoints {
             List<Field<?>> fields,
             Verb.Single<Wallets> verb) {
         return new Endpoint<>(number, method, path, Endpoint.Scope.OPERATE, summary, fields, Optional.empty(), verb);
+    }
+
+    /** Stands for a request whose command older nodes would misread. */
+    static Read<Verb.Intent<Wallets>> tooNew(Request request) {
+        return Read.good(new Verb.Intent<>(Route.at(0), new AwaitFormat(request.tenant())));
     }
 }

@@ -33,7 +33,7 @@ public final class WalletGlossary {
                     currency: The code of the currency.
                     description: A sentence for people.
                     direction: The kind of transfer that is stopped: those that take money, those \
-                    that bring it, or both.
+                    that bring it, or both; all also stops the captures of its holds.
                     data: What has happened.
                     entries: The movements of money, oldest first.
                     event: The event that made the balance what it is.
@@ -42,6 +42,7 @@ public final class WalletGlossary {
                     expires_at: The time when the rest of the hold is free again, if it ends.
                     expires_in: How many seconds the money is kept; 0 is for ever.
                     final: Whether the rest of the hold is free again.
+                    force: Books a reversal even if its payer is frozen or falls into debt. It needs the scope operate.
                     from_account: The account that the money comes from.
                     from_balance: The posted balance of the source account after the transfer.
                     held: The money that is reserved and cannot be spent.
@@ -69,6 +70,7 @@ public final class WalletGlossary {
                     overdraft_limit: The money that may be spent beyond the posted balance.
                     partition: The number of the partition.
                     partitions: The partitions, each with its sums.
+                    percent: The share of a leg in the amount of its group.
                     phase: The step of the protocol.
                     position: The position of the event in the log.
                     posted: The balance of all finished transfers.
@@ -77,6 +79,7 @@ public final class WalletGlossary {
                     protocol: The way the transfer took: inside one partition, or by Saga or TC/C.
                     reason: The reason, for those who read the history.
                     remaining: The money that the hold still keeps.
+                    rest: Gives the leg what the others leave of the amount of the group.
                     reversals: The newest transfers that gave money back.
                     reversed: The part of the amount that was given back.
                     reverses: The id of the transfer that this one gives back.

@@ -93,7 +93,9 @@ final class WalletResults {
                                             Member.of(WalletFields.TO),
                                             AMOUNT,
                                             CODE,
-                                            amount("reversed", "0.00"))))
+                                            amount("reversed", "0.00"),
+                                            Member.of(WalletFields.DESCRIPTION).sometimes(),
+                                            Member.of(WalletFields.METADATA).sometimes())))
                             .sometimes()));
 
     static final Result PHASES = Result.of(
@@ -137,7 +139,7 @@ final class WalletResults {
     /** The logged refusals; a group also logs why one of its holds is missing. */
     private static List<String> refusals(boolean ofGroups) {
         return Stream.of(WalletRejection.values())
-                .filter(why -> why.isFinal() || (ofGroups && why.name().startsWith("HOLD_")))
+                .filter(why -> why.isFinal() || (ofGroups && why.isSometimesFinal()))
                 .map(WalletRejection::code)
                 .toList();
     }

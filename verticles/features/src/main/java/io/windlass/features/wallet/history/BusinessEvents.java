@@ -136,10 +136,12 @@ public final class BusinessEvents {
         for (LegsApplied.HoldChange change :
                 LegsApplied.of(event).map(LegsApplied::holds).orElse(List.of())) {
             if (change.isNew()) {
-                holds.add(HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment));
+                holds.add(HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment)
+                        .with(change.remark()));
             }
             if (change.status() == Hold.Status.VOIDED) {
-                holds.add(HoldDocument.of(change.hold(), change.status(), state, moment));
+                holds.add(HoldDocument.of(change.hold(), change.status(), state, moment)
+                        .with(change.remark()));
             }
         }
         return holds;

@@ -126,7 +126,8 @@ public record EventData(Optional<Integer> tenant, Document data) {
             return document;
         }
         List<HoldDocument> holds = applied.get().holds().stream()
-                .map(one -> HoldDocument.of(one.hold(), one.status(), state, moment))
+                .map(one ->
+                        HoldDocument.of(one.hold(), one.status(), state, moment).with(one.remark()))
                 .toList();
         return out -> {
             document.write(out);

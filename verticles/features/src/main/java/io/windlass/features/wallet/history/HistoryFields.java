@@ -13,7 +13,7 @@ import java.util.function.Function;
 public final class HistoryFields {
     private static final int LIMIT_MAX = 1_000;
     private static final int LIMIT_DEFAULT = 100;
-    private static final int CURSOR_CHARS_MAX = 120;
+    private static final int CURSOR_CHARS_MAX = 1_024;
     private static final int PREFIX_CHARS_MAX = 256;
     private static final String TIME = "2026-11-22T09:00:00Z";
 

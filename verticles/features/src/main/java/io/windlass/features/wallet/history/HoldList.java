@@ -68,7 +68,7 @@ public final class HoldList implements Plan<Wallets> {
             return new Part(
                     Stream.concat(open.stream(), Holds.of(state).claimed(next, reached).stream())
                             .filter(this::isWanted)
-                            .map(hold -> HoldDocument.of(hold, Hold.Status.HELD, state, now))
+                            .map(hold -> HoldDocument.open(hold, Hold.Status.HELD, state, now))
                             .toList(),
                     reached);
         }

@@ -85,7 +85,8 @@ record Movement(Transfer transfer, int leg, Direction sides) {
         List<Movement> legs = new ArrayList<>();
         for (Leg leg : group.legs()) {
             Transfer moved = leg.transfer();
-            legs.add(new Movement(moved.with(moved.note().within(group.first().note())), legs.size(), Direction.BOTH));
+            legs.add(new Movement(
+                    moved.with(moved.note().within(group.first().note()).shown()), legs.size(), Direction.BOTH));
         }
         return legs;
     }
@@ -130,7 +131,7 @@ record Movement(Transfer transfer, int leg, Direction sides) {
                     share.gives() ? other : own,
                     Math.abs(share.amount()),
                     share.currency(),
-                    share.note().within(shares.get(0).note()));
+                    share.note().within(shares.get(0).note()).shown());
             all.add(new Movement(moved, share.leg(), share.gives() ? Direction.DEBIT : Direction.CREDIT));
         }
         return all;

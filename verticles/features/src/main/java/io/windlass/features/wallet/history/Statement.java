@@ -38,6 +38,11 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
 
     private static final int EVENTS_MIN = 64;
 
+    static final Malformed AHEAD = new Malformed(
+            Malformed.UNKNOWN_POSITION,
+            HistoryFields.CURSOR.name(),
+            "the cursor names what this node does not have yet: ask again");
+
     /**
      * A page.
      *
@@ -72,10 +77,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         }
         long version = account.get().standing().version();
         if (place.until() > now.sequence() || place.next() > version) {
-            return new Finding.Found<>(new Malformed(
-                    Malformed.UNKNOWN_POSITION,
-                    HistoryFields.CURSOR.name(),
-                    "the cursor names what this node does not have yet: ask again"));
+            return new Finding.Found<>(AHEAD);
         }
         return new Finding.Traced<>(log -> read(log, account.get()));
     }

@@ -7,7 +7,10 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Since;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,9 +24,17 @@ import java.util.Optional;
  * @param until the last sequence included; 0 for the newest when the first page is read
  * @param next the version of the next event; 0 for the first one
  * @param skipped the lines of that event that earlier pages have shown, at most 63
+ * @param versions the last version included of each stripe, by partition; empty until the first page is read
  */
 public record StatementCursor(
-        long account, boolean descending, long fromNanos, long toNanos, long until, long next, int skipped) {
+        long account,
+        boolean descending,
+        long fromNanos,
+        long toNanos,
+        long until,
+        long next,
+        int skipped,
+        @Since(4) List<Long> versions) {
     static final long NO_END = Long.MAX_VALUE;
     private static final int BYTES = 1 + 5 * Long.BYTES;
 
@@ -44,7 +55,7 @@ public record StatementCursor(
         long to = request.find(HistoryFields.TO).orElse(NO_END);
         boolean descending = request.find(HistoryFields.ORDER).orElse("asc").equals("desc");
         return from < to
-                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0, 0))
+                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0, 0, List.of()))
                 : bad(HistoryFields.TO.name(), "to must be later than from");
     }
 
@@ -54,19 +65,20 @@ public record StatementCursor(
 
     /** The cursor of the page that starts at {@code version}. */
     StatementCursor at(long newest, long version, int lines) {
-        return new StatementCursor(account, descending, fromNanos, toNanos, newest, version, lines);
+        return new StatementCursor(account, descending, fromNanos, toNanos, newest, version, lines, versions);
     }
 
     String text() {
         Sink sink = new Sink(BYTES).u8((descending ? 1 : 0) | skipped << 1);
         sink.u64(account).u64(fromNanos).u64(toNanos).u64(until).u64(next);
+        versions.forEach(sink::varint);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toBytes());
     }
 
     private static Optional<StatementCursor> read(String text) {
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(text);
-            if (bytes.length != BYTES) {
+            if (bytes.length < BYTES) {
                 return Optional.empty();
             }
             Source source = new Source(bytes);
@@ -78,10 +90,28 @@ public record StatementCursor(
                             source.u64(),
                             source.u64(),
                             source.u64(),
-                            flags >> 1))
+                            flags >> 1,
+                            versions(bytes)))
                     .filter(cursor -> cursor.skipped > 0 || (cursor.until > 0 && cursor.next > 0));
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }
+    }
+
+    /** Reads the varints behind the fixed part, whatever a client has made of them. */
+    private static List<Long> versions(byte[] bytes) {
+        List<Long> versions = new ArrayList<>();
+        long version = 0;
+        int shift = 0;
+        for (int at = BYTES; at < bytes.length; at++) {
+            version |= (bytes[at] & 0x7FL) << shift;
+            shift += 7;
+            if (bytes[at] >= 0) {
+                versions.add(version);
+                version = 0;
+                shift = 0;
+            }
+        }
+        return versions;
     }
 }

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -17,8 +18,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads the events of one stripe for a page of a {@link StripedStatement}. */
-record StripeEvents(AccountId account, StatementCursor place, int limit) implements Lookup<Wallets, StripeEvents.Part> {
+/** Reads the events of one stripe for a page of a {@link StripedStatement}, up to {@code lastVersion} unless 0. */
+record StripeEvents(
+        AccountId account,
+        StatementCursor place,
+        int limit,
+        @Since(4) long lastVersion) implements Lookup<Wallets, StripeEvents.Part> {
     /** The bits of a cursor's position that hold the sequence. */
     static final int SEQUENCE_BITS = 48;
 
@@ -39,20 +44,23 @@ record StripeEvents(AccountId account, StatementCursor place, int limit) impleme
             BigInteger closing,
             BigInteger balance,
             long openedNanos,
-            long newestNanos) {}
+            long newestNanos,
+            @Since(4) long version) {}
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
         return state.find(account.name())
-                .<Finding<Wallets>>map(stripe ->
-                        new Finding.Traced<>(log -> read(log, stripe).andThen(part -> Lookup.done(found, part))))
+                .<Finding<Wallets>>map(stripe -> lastVersion > stripe.standing().version()
+                        ? new Finding.Found<>(Statement.AHEAD)
+                        : new Finding.Traced<>(log -> read(log, stripe).andThen(part -> Lookup.done(found, part))))
                 .orElseGet(Lookup::done);
     }
 
     private Function<Wallets, Part> read(LoggedEvents<Wallets> log, WalletAccount stripe) {
         AccountTrail trail = new AccountTrail(log, stripe);
-        long begin = place.fromNanos() == 0 ? 0 : log.until(place.fromNanos() - 1);
-        long end = log.until(place.toNanos() - 1);
+        long version = lastVersion > 0 ? lastVersion : stripe.standing().version();
+        long end = Math.min(trail.version(version).sequence(), log.until(place.toNanos() - 1));
+        long begin = place.fromNanos() == 0 ? 0 : Math.min(end, log.until(place.fromNanos() - 1));
         Optional<Stop> first = trail.until(begin);
         Optional<Stop> last = trail.until(end);
         Optional<Stop> border = trail.until(Math.max(begin, Math.min(end, border(log))));
@@ -72,7 +80,8 @@ record StripeEvents(AccountId account, StatementCursor place, int limit) impleme
                     posted(last),
                     posted(border),
                     stripe.profile().openedAtNanos(),
-                    now.timeNanos());
+                    now.timeNanos(),
+                    version);
         };
     }
 

@@ -65,4 +65,12 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
     public void write(DocumentWriter out) {
         new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment)).write(out);
     }
+
+    /** The available money, as far as one transfer can move it. */
+    public long spendable() {
+        return sum(Balances::available)
+                .max(BigInteger.ZERO)
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
+    }
 }

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Document;
@@ -15,7 +16,9 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** An account with its stripes in all partitions. */
@@ -99,5 +102,19 @@ public final class StripedAccount {
         }
         long count = stripes.get(0).partitions();
         return account.shown(sum().funds(), Optional.of(count));
+    }
+
+    /** The money that accounts can spend, which only for customers has a limit; {@code names} by partition. */
+    public static Step<Wallets, Map<Id128, Long>> spendable(Map<Integer, List<Id128>> names) {
+        return Plan.readEach(
+                        names.keySet().stream().mapToInt(index -> index), index -> new FindStripes(names.get(index)))
+                .map(found -> found.stream()
+                        .flatMap(List::stream)
+                        .flatMap(part -> part.flatMap(Part::home).stream())
+                        .collect(Collectors.toMap(
+                                one -> one.profile().name(),
+                                one -> one.profile().kind() == AccountKind.CUSTOMER
+                                        ? one.standing().available()
+                                        : Long.MAX_VALUE)));
     }
 }

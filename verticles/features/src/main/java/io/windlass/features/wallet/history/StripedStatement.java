@@ -12,12 +12,15 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A page of the statement of a striped account: the events of all stripes merged by time, each with
@@ -35,6 +38,8 @@ public final class StripedStatement implements Plan<Wallets> {
     private final AccountId account;
     private final StatementCursor place;
     private final int limit;
+    private final boolean hasVersions;
+    private List<Long> versions = List.of();
     private final List<Row> rows = new ArrayList<>();
     private Optional<Currency> currency = Optional.empty();
     private BigInteger opening = BigInteger.ZERO;
@@ -46,6 +51,7 @@ public final class StripedStatement implements Plan<Wallets> {
     private StripedStatement(Request request, StatementCursor place) {
         this.account = AccountId.of(request.tenant(), request.get(WalletFields.ACCOUNT_ID));
         this.place = place;
+        this.hasVersions = request.writes(Pages.FORMAT);
         this.limit = HistoryFields.limit(request);
     }
 
@@ -55,7 +61,12 @@ public final class StripedStatement implements Plan<Wallets> {
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, new StripeEvents(account, place, limit)).map(this::answer);
+        List<Long> last =
+                place.versions().size() == partitions ? place.versions() : Collections.nCopies(partitions, 0L);
+        return Plan.readEach(
+                        IntStream.range(0, partitions),
+                        index -> new StripeEvents(account, place, limit, last.get(index)))
+                .map(this::answer);
     }
 
     private void add(StripeEvents.Part part) {
@@ -70,6 +81,9 @@ public final class StripedStatement implements Plan<Wallets> {
 
     private Answer answer(List<StripeEvents.Part> parts) {
         parts.forEach(this::add);
+        if (hasVersions) {
+            versions = parts.stream().map(StripeEvents.Part::version).toList();
+        }
         if (openedNanos >= place.toNanos()) {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
         }
@@ -116,7 +130,7 @@ public final class StripedStatement implements Plan<Wallets> {
 
     private StatementCursor cursor(long until, long position, int skipped) {
         return new StatementCursor(
-                place.account(), place.descending(), place.fromNanos(), endNanos(), until, position, skipped);
+                place.account(), place.descending(), place.fromNanos(), endNanos(), until, position, skipped, versions);
     }
 
     private Document balance(BigInteger posted, long atNanos) {

@@ -100,6 +100,10 @@ public record Transaction(
                 out.number("leg", leg);
                 WalletDocuments.payment(out, transfer, money);
                 out.text("reversed", money.format(reversal.amount()));
+                transfer.note().own().ifPresent(own -> {
+                    out.text("description", own.description());
+                    out.object("metadata", own.metadata());
+                });
             };
         }
     }
@@ -244,7 +248,7 @@ public record Transaction(
         List<Part> legs = parts(Movement.of(event.group()), state);
         return new Transaction(
                 event.group().first().from().name(),
-                legs.get(0),
+                Part.of(event.group().first(), 0, state),
                 status(failure, event instanceof GroupEvent.GroupBegun),
                 failure,
                 event.isGroup(),
@@ -266,7 +270,10 @@ public record Transaction(
                 : group.legs().stream()
                         .filter(leg -> leg.op() == HoldLeg.Op.TRANSFER)
                         .map(leg -> Part.of(
-                                leg.transfer(group.id(), group.tenant()).with(group.note()), leg.index(), state))
+                                leg.transfer(group.id(), group.tenant())
+                                        .with(leg.note().within(group.note()).shown()),
+                                leg.index(),
+                                state))
                         .toList();
         Transfer first = event.transfer(state);
         Part head = Part.of(withReceiver(first), 0, state);

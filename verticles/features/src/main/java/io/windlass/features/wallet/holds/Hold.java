@@ -5,6 +5,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.record.RecordTable;
@@ -152,5 +153,11 @@ public record Hold(Id id, Terms terms, long expiresAtNanos, long captured, long 
     /** Returns a copy after capturing {@code paid} and releasing {@code released}. */
     Hold less(long paid, long released) {
         return new Hold(id, terms, expiresAtNanos, captured + paid, remaining - paid - released, partition);
+    }
+
+    /** Whether its payer is frozen together with its holds. */
+    boolean isFrozen(Wallets state) {
+        return state.view(id.account, state.debited())
+                && state.debited().state().stops(Direction.ALL);
     }
 }

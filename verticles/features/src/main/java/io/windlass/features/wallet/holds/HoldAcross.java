@@ -4,6 +4,7 @@ import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -37,7 +38,7 @@ import java.util.Optional;
  */
 @Message(value = 0x011B, format = 2)
 public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
-        implements WalletCommand, LastingCommand<Wallets> {
+        implements WalletCommand, Spending, LastingCommand<Wallets> {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         return hold.order().decideEarly(state, moment).orElseGet(() -> decideNew(state));
@@ -90,5 +91,15 @@ public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
     @Override
     public boolean isOpen(Wallets committed) {
         return committed.begun(id().account(), id().group()) != 0;
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return hold.spent();
+    }
+
+    @Override
+    public int bytes() {
+        return hold.bytes();
     }
 }

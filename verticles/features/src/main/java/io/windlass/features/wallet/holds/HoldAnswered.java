@@ -52,6 +52,7 @@ record HoldAnswered(HearBranch cause, HoldAcross wanted, List<Posting> postings,
         Holds.of(state).endTried(wanted.id());
         post(state, moment);
         if (denial().isEmpty()) {
+            Holds.of(state).describe(hold(moment), wanted.hold().remark());
             Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
         }
         state.decide(wanted.hold().order().decided(moment));
@@ -75,7 +76,8 @@ record HoldAnswered(HearBranch cause, HoldAcross wanted, List<Posting> postings,
     @Override
     public Document document(Wallets state, Moment moment) {
         return denial().map(no -> HoldDocument.refused(hold(moment), no.why(), state, moment))
-                .orElseGet(() -> HoldDocument.of(hold(moment), Hold.Status.HELD, state, moment));
+                .orElseGet(() -> HoldDocument.of(hold(moment), Hold.Status.HELD, state, moment))
+                .with(wanted.hold().remark());
     }
 
     @Override

@@ -235,6 +235,9 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
                 return Outcome.answered(bad.why());
             }
             long units = ((Read.Good<Long>) read).value();
+            if (hold.isFrozen(state)) {
+                return refuse(hold, WalletRejection.SOURCE_FROZEN);
+            }
             boolean isElsewhere =
                     isAcross && !hold.hasReceiver() && !state.stripes().has(Wallets.name(target.tenant(), to));
             AccountView destination = state.credited();
@@ -272,7 +275,8 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
                     Posting.of(state, source, -units, -freed, 0),
                     hold.isAcross()
                             ? Optional.empty()
-                            : Optional.of(Posting.of(state, destination, units, 0, hold.hasReceiver() ? -freed : 0))));
+                            : Optional.of(Posting.of(state, destination, units, 0, hold.hasReceiver() ? -freed : 0)),
+                    Holds.of(state).remark(hold.id())));
         }
 
         /** A receiver named by the hold is paid whatever state its account is in. */

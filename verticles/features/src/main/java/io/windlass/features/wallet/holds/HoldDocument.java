@@ -2,6 +2,9 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.ledger.Described;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Remark;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
@@ -9,6 +12,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
@@ -22,7 +26,13 @@ import java.util.Optional;
  * @param money its currency
  * @param moment the position and time of that state
  */
-public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejection> why, Currency money, Moment moment)
+public record HoldDocument(
+        Hold hold,
+        Hold.Status status,
+        Optional<WalletRejection> why,
+        Currency money,
+        Moment moment,
+        @Since(4) Optional<Remark> remark)
         implements Document {
     /** The members that every hold has. */
     public record Shown(
@@ -35,18 +45,24 @@ public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejecti
             @Described.ZeroAmount String captured,
             @Described.Amount String remaining,
             @Described.Time Optional<String> expiresAt,
-            Described.At at)
+            Described.At at,
+
+            @Property(example = "order 17", max = 200, omitted = true)
+            Optional<String> description,
+
+            @Property(type = WalletFields.MetadataType.class, example = "{\"team\":\"red\"}", omitted = true)
+            Optional<Metadata> metadata)
             implements RecordDocument {}
 
     public static HoldDocument of(Hold hold, Hold.Status status, Wallets state, Moment moment) {
         Currency money = state.currency(hold.terms().currency());
-        return new HoldDocument(hold, status, Optional.empty(), money, moment);
+        return new HoldDocument(hold, status, Optional.empty(), money, moment, Optional.empty());
     }
 
     static HoldDocument refused(Hold hold, WalletRejection why, Wallets state, Moment moment) {
         Currency money = state.currency(hold.terms().currency());
         Hold empty = hold.less(0, hold.remaining());
-        return new HoldDocument(empty, Hold.Status.REJECTED, Optional.of(why), money, moment);
+        return new HoldDocument(empty, Hold.Status.REJECTED, Optional.of(why), money, moment, Optional.empty());
     }
 
     @Override
@@ -64,8 +80,19 @@ public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejecti
                 Optional.of(hold.expiresAtNanos())
                         .filter(nanos -> nanos != Hold.NEVER)
                         .map(Timestamps::format),
-                new Described.At(moment));
+                new Described.At(moment),
+                remark.map(Remark::description),
+                remark.map(Remark::metadata));
         shown.write(out);
         why.ifPresent(one -> out.text("code", one.code()));
+    }
+
+    /** A hold that has not ended, as the rows have it now. */
+    public static HoldDocument open(Hold hold, Hold.Status status, Wallets state, Moment now) {
+        return of(hold, status, state, now).with(Holds.of(state).remark(hold.id()));
+    }
+
+    public HoldDocument with(Optional<Remark> newRemark) {
+        return new HoldDocument(hold, status, why, money, moment, newRemark);
     }
 }

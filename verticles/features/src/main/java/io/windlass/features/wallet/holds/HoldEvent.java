@@ -1,10 +1,13 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Refusal;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
@@ -17,9 +20,11 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.DecidedId;
+import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** An event of a hold. */
@@ -59,6 +64,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public void evolve(Wallets state, Moment moment) {
             post(state, moment);
+            Holds.of(state).describe(hold(moment), cause.remark());
             Holds.of(state).put(hold(moment), Hold.Status.HELD, moment);
             state.decide(cause.order().decided(moment));
         }
@@ -74,7 +80,8 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Document document(Wallets state, Moment moment) {
-            return HoldDocument.of(hold(moment), Hold.Status.HELD, state, moment);
+            return HoldDocument.of(hold(moment), Hold.Status.HELD, state, moment)
+                    .with(cause.remark());
         }
 
         @Override
@@ -90,6 +97,11 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
      */
     @Message(value = 0x0191, format = Crossings.FORMAT)
     record HoldRefused(PlaceHold cause, Denial denial) implements HoldEvent {
+        @Override
+        public Optional<Denial> denied() {
+            return Optional.of(denial);
+        }
+
         @Override
         public Optional<PlaceHold> placing() {
             return Optional.of(cause);
@@ -108,7 +120,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public Document document(Wallets state, Moment moment) {
             Hold hold = Hold.of(cause.order(), cause.seconds(), moment);
-            return HoldDocument.refused(hold, denial.why(), state, moment);
+            return HoldDocument.refused(hold, denial.why(), state, moment).with(cause.remark());
         }
     }
 
@@ -123,8 +135,36 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
      */
     @Message(value = 0x0192, format = Crossings.FORMAT)
     record HoldCaptured(
-            HoldCommand.CaptureHold cause, Hold hold, long amount, long released, Posting from, Optional<Posting> to)
-            implements HoldEvent {
+            HoldCommand.CaptureHold cause,
+            Hold hold,
+            long amount,
+            long released,
+            Posting from,
+            Optional<Posting> to,
+            Optional<Remark> remark)
+            implements HoldEvent, DeferringEvent<Wallets> {
+        @Override
+        public void write(Sink sink) {
+            cause.write(sink);
+            Hold.ROWS.encode(hold, Crossings.FORMAT, sink);
+            new Release(hold, from, to, remark).writeAccounts(sink.u64(amount).u64(released));
+        }
+
+        static HoldCaptured read(Source source) {
+            HoldCommand.CaptureHold cause = HoldCommand.CaptureHold.read(source);
+            Hold hold = Hold.ROWS.decode(source, Crossings.FORMAT);
+            long amount = source.u64();
+            long released = source.u64();
+            Release rest = Release.readAccounts(hold, source);
+            return new HoldCaptured(cause, hold, amount, released, rest.from(), rest.to(), rest.remark());
+        }
+
+        /** The receiver can spend the money as soon as the client has the answer. */
+        @Override
+        public BooleanSupplier awaited(Wallets committed, Moment moment) {
+            return Holds.of(committed).delivery(hold);
+        }
+
         /** The payment. */
         public Transfer paid() {
             return cause.payment(hold, amount);
@@ -163,7 +203,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public Document document(Wallets state, Moment moment) {
             Hold.Status status = hold.remaining() > 0 ? Hold.Status.HELD : Hold.Status.CAPTURED;
-            return HoldDocument.of(hold, status, state, moment);
+            return HoldDocument.of(hold, status, state, moment).with(remark);
         }
 
         @Override
@@ -218,7 +258,8 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Document document(Wallets state, Moment moment) {
-            return HoldDocument.of(release.hold(), Hold.Status.VOIDED, state, moment);
+            return HoldDocument.of(release.hold(), Hold.Status.VOIDED, state, moment)
+                    .with(release.remark());
         }
 
         @Override
@@ -241,7 +282,8 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
 
         @Override
         public Document document(Wallets state, Moment moment) {
-            return HoldDocument.of(release.hold(), Hold.Status.EXPIRED, state, moment);
+            return HoldDocument.of(release.hold(), Hold.Status.EXPIRED, state, moment)
+                    .with(release.remark());
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
@@ -49,7 +50,7 @@ import java.util.stream.Stream;
  */
 @Message(value = 0x011D, format = 2)
 public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited)
-        implements WalletCommand, LastingCommand<Wallets> {
+        implements WalletCommand, Spending, LastingCommand<Wallets> {
     private static final int LEG_BYTES = 1_024;
 
     /** A list in a row has at most 65,535 bytes, and each part repeats the note. */
@@ -94,7 +95,9 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
 
     @Override
     public int bytes() {
-        return LEG_BYTES * legs.size() + (note().hasText() ? Metadata.COMMAND_BYTES : 0);
+        return LEG_BYTES * legs.size()
+                + (note().hasText() ? Metadata.COMMAND_BYTES : 0)
+                + (legs.stream().anyMatch(leg -> leg.note().own().isPresent()) ? Metadata.COMMAND_BYTES : 0);
     }
 
     @Override
@@ -215,5 +218,15 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     @Override
     public boolean isOpen(Wallets committed) {
         return committed.begun(first().from().name(), id.value()) != 0;
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return legs.stream().map(leg -> leg.transfer(id, tenant)).toList();
+    }
+
+    /** Whether another request is changing a hold of one of its legs. */
+    public boolean needsBusyHold(Wallets state) {
+        return legs.stream().anyMatch(leg -> Holds.of(state).isBusy(leg.holdKey(tenant)));
     }
 }

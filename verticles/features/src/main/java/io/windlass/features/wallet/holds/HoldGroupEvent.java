@@ -17,11 +17,13 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The start or outcome of a {@link HoldGroup} in the partition that coordinates it. */
 public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallets>, PostingEvent {
@@ -56,7 +58,12 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
 
     /** All legs of a group took effect in one event. */
     @Message(value = 0x01A8, format = Crossings.FORMAT)
-    record HoldGroupMoved(HoldGroup cause, LegsApplied applied) implements HoldGroupEvent {
+    record HoldGroupMoved(HoldGroup cause, LegsApplied applied) implements HoldGroupEvent, DeferringEvent<Wallets> {
+        @Override
+        public BooleanSupplier awaited(Wallets committed, Moment moment) {
+            return applied.delivery(committed);
+        }
+
         @Override
         public HoldGroup group() {
             return cause;

@@ -138,7 +138,9 @@ public record HoldLeg(
                 ? ""
                 : new BigDecimal(terms.part).stripTrailingZeros().toPlainString();
         Terms same = new Terms(terms.holdId, terms.seconds, part, terms.isFinal);
-        return new HoldLeg(index, op, from, to, amount, currency, same).in(Leg.HERE, Leg.HERE);
+        return new HoldLeg(index, op, from, to, amount, currency, same)
+                .in(Leg.HERE, Leg.HERE)
+                .with(Note.NONE.ofLeg(note.own()));
     }
 
     Hold.Id holdKey(int tenant) {

@@ -59,6 +59,12 @@ record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postin
     public Document document(Wallets state, Moment moment) {
         Hold hold = Hold.of(cause.hold().order(), cause.hold().seconds(), moment);
         return denial.map(no -> HoldDocument.refused(hold, no.why(), state, moment))
-                .orElseGet(() -> HoldDocument.of(hold, Hold.Status.PENDING, state, moment));
+                .orElseGet(() -> HoldDocument.of(hold, Hold.Status.PENDING, state, moment))
+                .with(cause.hold().remark());
+    }
+
+    @Override
+    public Optional<Denial> denied() {
+        return denial;
     }
 }

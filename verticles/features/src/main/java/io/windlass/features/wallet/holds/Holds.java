@@ -2,6 +2,7 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -18,15 +19,18 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The open holds of a partition. An ended hold leaves a decided id that points to its last event
  * and uses {@link Hold.Id#scope} as both scope and id.
  */
 public final class Holds {
-    private static final StoredCodes<Hold.Status> STATUS = StoredCodes.of(Hold.Status.class);
+    static final StoredCodes<Hold.Status> STATUS = StoredCodes.of(Hold.Status.class);
 
     private final Wallets wallets;
+    private final HeldSums sums = new HeldSums();
+    private final Records<Hold.Id, HoldRemark> remarks;
     private final Records<Hold.Id, Hold> open;
     private final SortedRecords<Hold> byExpiry;
     private final SortedRecords<Hold> byAccount;
@@ -41,6 +45,8 @@ public final class Holds {
         this.open = Hold.ROWS.in(source);
         this.byExpiry = open.sortedBy(Hold::expiresAtNanos);
         this.byAccount = open.sortedBy(hold -> hold.id().order());
+        open.follow(sums);
+        this.remarks = HoldRemark.ROWS.in(source);
         this.claims = HoldClaim.ROWS.in(source);
         this.claimsByAccount = claims.sortedBy(claim -> claim.id().order());
         this.tried = TriedHold.ROWS.in(source);
@@ -83,7 +89,7 @@ public final class Holds {
 
     /** The reason why {@link #find} does not return a hold. */
     WalletRejection absence(Hold.Id id) {
-        if (claims.contains(id) || tried(id.group()).isPresent()) {
+        if (isBusy(id)) {
             return WalletRejection.HOLD_IN_USE;
         }
         return end(id).map(end -> ended(status(end))).orElse(WalletRejection.HOLD_NOT_FOUND);
@@ -165,6 +171,7 @@ public final class Holds {
         if (open.contains(hold.id())) {
             open.remove(hold.id());
         }
+        remarks.removeIfPresent(hold.id());
         Id128 scope = hold.id().scope();
         wallets.decide(new DecidedId(scope, scope, moment.sequence(), otherwise.code()));
     }
@@ -230,5 +237,35 @@ public final class Holds {
 
     public boolean hasBegunAny() {
         return tried.count() + holdGroups.count() + claims.count() > 0;
+    }
+
+    public boolean hasParts() {
+        return parts.count() > 0;
+    }
+
+    boolean isBusy(Hold.Id id) {
+        return claims.contains(id) || tried(id.group()).isPresent();
+    }
+
+    /** The sum of the open holds of an account. Reads committed rows only. */
+    public long heldBy(Id128 account) {
+        return sums.of(account);
+    }
+
+    /** The description and metadata of a hold that has not ended. */
+    Optional<Remark> remark(Hold.Id id) {
+        return remarks.find(id).map(HoldRemark::remark);
+    }
+
+    void describe(Hold hold, Optional<Remark> remark) {
+        remark.ifPresent(
+                one -> remarks.put(new HoldRemark(hold.id(), hold.terms().tenant(), one)));
+    }
+
+    /** A condition that holds once the receiver has what a hold has paid so far. */
+    BooleanSupplier delivery(Hold hold) {
+        return hold.isAcross()
+                ? wallets.channels().delivery(ChannelAddress.of(hold.partition(), Crossings.SYSTEM))
+                : () -> true;
     }
 }

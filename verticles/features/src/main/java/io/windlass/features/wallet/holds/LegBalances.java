@@ -2,7 +2,9 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Debit;
 import io.windlass.features.wallet.ledger.Denial;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -58,8 +60,7 @@ final class LegBalances {
             return Optional.of(new Denial(WalletRejection.SOURCE_NOT_FOUND, 0));
         }
         Change earlier = byName.getOrDefault(account, Change.NONE);
-        long all = Math.max(0, amount + earlier.held - earlier.posted);
-        return Transfer.refusalToHold(view, all, currency)
+        return Debit.refusal(view, amount + earlier.held - earlier.posted, currency, Note.NONE, true)
                 .map(why -> Denial.of(why, view).with(earlier.posted - earlier.held));
     }
 

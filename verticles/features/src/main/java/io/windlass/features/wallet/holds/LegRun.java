@@ -127,7 +127,7 @@ final class LegRun {
         }
         Hold hold = Hold.of(order, leg.terms().seconds(), tried)
                 .in(leg.isAcross() ? leg.to().partition() : Leg.HERE);
-        holds.put(key, HoldChange.none(hold, true));
+        holds.put(key, HoldChange.none(hold, true, leg.note().own()));
         created.add(hold);
         balances.add(key.account(), 0, order.amount(), 0);
         if (isReceiverHere) {
@@ -152,7 +152,7 @@ final class LegRun {
             if (found.get().isOver(tried)) {
                 return deny(WalletRejection.HOLD_EXPIRED);
             }
-            holds.put(key, HoldChange.none(found.get(), false));
+            holds.put(key, HoldChange.none(found.get(), false, Holds.of(state).remark(key)));
             claimed.add(key);
         }
         HoldChange before = holds.get(key);
@@ -206,6 +206,9 @@ final class LegRun {
     private Optional<Denial> capture(HoldLeg leg, HoldChange before, Transfer paid) {
         Hold hold = before.hold();
         long amount = paid.amount();
+        if (isChecked && hold.isFrozen(state)) {
+            return deny(WalletRejection.SOURCE_FROZEN);
+        }
         if (amount > hold.remaining()) {
             return deny(WalletRejection.CAPTURE_EXCEEDS_HOLD);
         }
@@ -258,7 +261,8 @@ final class LegRun {
 
     private void add(HoldLeg leg, Share share) {
         boolean namesHold = note.hasDetails() && leg.op() == HoldLeg.Op.CAPTURE;
-        shares.add(namesHold ? share.with(Note.NONE.paidBy(leg.terms().holdId().words())) : share);
+        Note own = Note.NONE.ofLeg(leg.note().own());
+        shares.add(share.with(namesHold ? own.paidBy(leg.terms().holdId().words()) : own));
     }
 
     /** Runs the side of a leg whose receiver is here and whose payer is not. */

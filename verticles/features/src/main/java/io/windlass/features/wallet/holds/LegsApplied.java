@@ -1,7 +1,11 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Leg;
@@ -13,6 +17,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The effect of the legs of a {@link HoldGroup} on one partition.
@@ -31,9 +36,24 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
      * @param paid the captured amount, minor units
      * @param released the released amount
      */
-    public record HoldChange(Hold hold, Hold.Status status, boolean isNew, long paid, long released) {
-        static HoldChange none(Hold hold, boolean isNew) {
-            return new HoldChange(hold, Hold.Status.HELD, isNew, 0, 0);
+    public record HoldChange(
+            Hold hold, Hold.Status status, boolean isNew, long paid, long released, Optional<Remark> remark) {
+        static HoldChange none(Hold hold, boolean isNew, Optional<Remark> remark) {
+            return new HoldChange(hold, Hold.Status.HELD, isNew, 0, 0, remark);
+        }
+
+        void write(Sink sink) {
+            Hold.ROWS.encode(hold, Crossings.FORMAT, sink);
+            HoldRemark.writeWith(isNew, remark, sink.u8(status.code()));
+            sink.u64(paid).u64(released);
+        }
+
+        static HoldChange read(Source source) {
+            Hold hold = Hold.ROWS.decode(source, Crossings.FORMAT);
+            Hold.Status status = Holds.STATUS.get(source.u8());
+            int flags = source.u8();
+            Optional<Remark> remark = HoldRemark.after(flags, source);
+            return new HoldChange(hold, status, (flags & 1) != 0, source.u64(), source.u64(), remark);
         }
 
         /** Returns a copy after a further leg, which ends the hold as {@code end} if at all. */
@@ -44,14 +64,15 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
                     after.remaining() > 0 ? Hold.Status.HELD : end,
                     isNew,
                     paid + morePaid,
-                    released + moreReleased);
+                    released + moreReleased,
+                    remark);
         }
 
         /**
          * Returns a copy without a capture that the receiver's partition has credited by itself.
          */
         HoldChange without(long funded) {
-            return new HoldChange(hold, status, isNew, paid - funded, released);
+            return new HoldChange(hold, status, isNew, paid - funded, released, remark);
         }
     }
 
@@ -73,6 +94,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
         for (HoldChange change : holds) {
             Hold hold = change.hold;
             if (change.isNew) {
+                Holds.of(state).describe(hold, change.remark);
                 state.decide(new DecidedId(hold.id().account(), hold.id().hold(), moment.sequence(), 0));
             }
             Holds.of(state).put(hold, change.status, moment);
@@ -102,7 +124,9 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
                                         -share.amount(),
                                         terms.currency()),
                                 Leg.HERE)
-                        .with(Note.NONE.paidBy(share.note().holdId())))
+                        .with(Note.NONE
+                                .paidBy(share.note().holdId())
+                                .ofLeg(share.note().own())))
                 .toList();
         return credits.isEmpty() ? credits : Share.noted(credits, shares.get(0).note());
     }
@@ -112,6 +136,16 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
         return holds.stream()
                 .filter(change -> change.hold.id().equals(id))
                 .findFirst()
-                .map(change -> HoldDocument.of(change.hold, change.status, state, moment));
+                .map(change -> HoldDocument.of(change.hold, change.status, state, moment)
+                        .with(change.remark));
+    }
+
+    /** A condition that holds once the receivers have what the holds have paid. */
+    BooleanSupplier delivery(Wallets committed) {
+        List<BooleanSupplier> all = holds.stream()
+                .filter(change -> change.paid > 0)
+                .map(change -> Holds.of(committed).delivery(change.hold))
+                .toList();
+        return () -> all.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 }

@@ -205,7 +205,7 @@ public record OpenHoldGroup(
 
     private GroupPart part(GroupPart.Id part, List<HoldLeg> legs) {
         List<HoldLeg> noted = new ArrayList<>(legs);
-        noted.set(0, legs.get(0).with(group.note()));
+        noted.set(0, legs.get(0).with(group.note().ofLeg(legs.get(0).note().own())));
         return new GroupPart(part, id, group.tenant(), group.id(), List.copyOf(noted), 0);
     }
 

@@ -3,6 +3,8 @@ package io.windlass.features.wallet.holds;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Remark;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
@@ -15,6 +17,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,7 +27,7 @@ import java.util.Optional;
  * @param seconds the lifetime of the hold, or 0 for no expiry
  */
 @Message(value = 0x0110, format = 2)
-public record PlaceHold(Transfer order, long seconds) implements WalletCommand, IdempotentCommand<Wallets> {
+public record PlaceHold(Transfer order, long seconds) implements WalletCommand, Spending, IdempotentCommand<Wallets> {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         return order.decideEarly(state, moment).orElseGet(() -> decideNew(state));
@@ -79,5 +82,19 @@ public record PlaceHold(Transfer order, long seconds) implements WalletCommand, 
             differs.add(Transfer.OPERATION);
         }
         return WalletDocuments.mismatch(order.instance(HoldEvent.HOLDS), differs, moment);
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return List.of(order);
+    }
+
+    Optional<Remark> remark() {
+        return Remark.of(order.note().description(), order.note().metadata());
+    }
+
+    @Override
+    public int bytes() {
+        return order.bytes();
     }
 }

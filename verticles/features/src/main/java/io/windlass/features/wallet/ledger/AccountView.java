@@ -46,7 +46,7 @@ public record AccountView(RowCursor row) {
         return AccountRow.currency(row.word(AccountRow.PACKED));
     }
 
-    boolean isCustomer() {
+    public boolean isCustomer() {
         return AccountRow.kindCode(row.word(AccountRow.PACKED)) == AccountKind.CUSTOMER.code();
     }
 

@@ -6,6 +6,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import java.time.DateTimeException;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * <pre>
  *  description text | metadata | flags u8 (1 = reverses an amount, 2 = the remainder, 4 = details,
  *  8 = part) | [flags u8 | id 16 | [id text] | amount u64 | [part 16]] | [day u32 | hold text]
+ *   | [remark]; further flags: 32 = sweep, 64 = forced, 128 = remark
  * </pre>
  *
  * <p>Format 2 has no details and no part. Its logged requests keep their outcome when they are replayed.
@@ -26,8 +28,22 @@ import java.util.Optional;
  * @param description free text, may be empty
  * @param metadata client-defined strings
  * @param original the payment that this one reverses
+ * @param marks {@link #SWEEP}, {@link #FORCED} or 0
+ * @param own the texts of one leg, beside those of its group
  */
-public record Note(String description, Metadata metadata, Optional<Original> original, Optional<Details> details) {
+public record Note(
+        String description,
+        Metadata metadata,
+        Optional<Original> original,
+        Optional<Details> details,
+        @Since(4) int marks,
+        @Since(4) Optional<Remark> own) {
+    /** Marks a transfer of all that is available. */
+    public static final int SWEEP = 32;
+
+    /** Marks a reversal that neither the limit nor a freeze of its payer stops. */
+    public static final int FORCED = 64;
+
     /** The format that details and parts came with. */
     public static final int FORMAT = 3;
 
@@ -39,6 +55,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     private static final int REST = 2;
     private static final int DETAILS = 4;
     private static final int PART = 8;
+    private static final int REMARK = 128;
     private static final int NO_DAY = Integer.MIN_VALUE;
     private static final int DATE_CHARS = 10;
 
@@ -64,6 +81,11 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
      * @param holdId the hold that the money comes from; empty if there is none
      */
     public record Details(Optional<LocalDate> valueDate, String holdId) {}
+
+    /** A note of format 3. */
+    public Note(String description, Metadata metadata, Optional<Original> original, Optional<Details> details) {
+        this(description, metadata, original, details, 0, Optional.empty());
+    }
 
     /** A note without details. */
     public Note(String description, Metadata metadata, Optional<Original> original) {
@@ -99,7 +121,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     }
 
     public boolean isEmpty() {
-        return !hasText() && original.isEmpty() && details.isEmpty();
+        return !hasText() && original.isEmpty() && details.isEmpty() && own.isEmpty();
     }
 
     /** Whether the client has written anything into it. */
@@ -113,22 +135,47 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
 
     /** Returns a copy with details and this value date. */
     public Note dated(Optional<LocalDate> day) {
-        return new Note(description, metadata, original, Optional.of(new Details(day, holdId())));
+        return new Note(description, metadata, original, Optional.of(new Details(day, holdId())), marks, own);
     }
 
     /** Returns a copy with details, for money that the hold {@code holdId} pays. */
     public Note paidBy(String holdId) {
-        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId)));
+        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId)), marks, own);
     }
 
     /** Returns a copy that reverses {@code reversed}. */
     public Note reversing(Optional<Original> reversed) {
-        return new Note(description, metadata, reversed, details);
+        return new Note(description, metadata, reversed, details, marks, own);
+    }
+
+    public Note marked(int newMarks) {
+        return new Note(description, metadata, original, details, newMarks, own);
+    }
+
+    public boolean is(int mark) {
+        return (marks & mark) != 0;
+    }
+
+    /** Returns a copy for a leg with the texts {@code newOwn}. */
+    public Note ofLeg(Optional<Remark> newOwn) {
+        return newOwn.equals(own) ? this : new Note(description, metadata, original, details, marks, newOwn);
+    }
+
+    /** The note as readers see a leg: each text that the leg has replaces that of its group. */
+    public Note shown() {
+        return own.map(leg -> new Note(
+                        leg.description().isEmpty() ? description : leg.description(),
+                        leg.metadata().isEmpty() ? metadata : leg.metadata(),
+                        original,
+                        details,
+                        marks,
+                        own))
+                .orElse(this);
     }
 
     /** Completes the note of a leg with the texts of its {@code group}. */
     public Note within(Note group) {
-        return group.hasDetails() ? group.reversing(original).paidBy(holdId()) : this;
+        return group.hasDetails() ? group.reversing(original).paidBy(holdId()).ofLeg(own) : this;
     }
 
     /** The id of the hold that has paid; empty if there is none. */
@@ -161,6 +208,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
      */
     public void compare(Note first, Differences differs) {
         differs.compare("description", description, first.description).compare("metadata", metadata, first.metadata);
+        differs.compare(Transfer.OPERATION, is(SWEEP), first.is(SWEEP)).compare("force", is(FORCED), first.is(FORCED));
         if (!original.map(Original::id).equals(first.original.map(Original::id))) {
             differs.add("transfer_id");
         }
@@ -175,7 +223,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         metadata.write(sink);
         int reversed = original.map(one -> (one.isRest ? REST : AMOUNT) | (one.part.isPresent() ? PART : 0))
                 .orElse(0);
-        sink.u8(reversed | (hasDetails() ? DETAILS : 0));
+        sink.u8(reversed | (hasDetails() ? DETAILS : 0) | marks | (own.isPresent() ? REMARK : 0));
         original.ifPresent(one -> {
             Transfer.write(one.id, 0, sink);
             sink.u64(one.amount);
@@ -184,6 +232,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         details.ifPresent(more -> sink.u32(
                         more.valueDate.map(day -> (int) day.toEpochDay()).orElse(NO_DAY))
                 .text(more.holdId));
+        own.ifPresent(remark -> remark.write(sink));
     }
 
     /** Reads what {@link #write} wrote. */
@@ -193,13 +242,20 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         int flags = source.u8();
         Optional<Original> original =
                 (flags & (AMOUNT | REST)) == 0 ? Optional.empty() : Optional.of(original(flags, source));
-        if ((flags & DETAILS) == 0) {
-            return new Note(description, metadata, original);
-        }
+        return new Note(
+                description,
+                metadata,
+                original,
+                (flags & DETAILS) == 0 ? Optional.empty() : Optional.of(details(source)),
+                flags & (SWEEP | FORCED),
+                (flags & REMARK) == 0 ? Optional.empty() : Optional.of(Remark.read(source)));
+    }
+
+    private static Details details(Source source) {
         Optional<LocalDate> day = Optional.of(source.u32())
                 .filter(number -> number != NO_DAY)
                 .map(number -> LocalDate.ofEpochDay(number));
-        return new Note(description, metadata, original, Optional.of(new Details(day, source.text())));
+        return new Details(day, source.text());
     }
 
     private static Original original(int flags, Source source) {

@@ -43,4 +43,9 @@ public record NotedRefused(NotedTransfer cause, Denial denial) implements Transf
     public Phases phases(Moment moment) {
         return Phases.local(moment, Optional.of(denial.why()));
     }
+
+    @Override
+    public Optional<Denial> denied() {
+        return Optional.of(denial);
+    }
 }

@@ -6,6 +6,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param transfer with a note
  */
 @Message(value = 0x0114, format = 2)
-public record NotedTransfer(Transfer transfer) implements WalletCommand, IdempotentCommand<Wallets> {
+public record NotedTransfer(Transfer transfer) implements WalletCommand, Spending, IdempotentCommand<Wallets> {
     @Override
     public boolean isBatchable() {
         return true;
@@ -32,7 +33,7 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Idempot
 
     /** Decides a transfer whose id is known to be unused. */
     public Outcome<Wallets> decideNew(Wallets state) {
-        NotedTransfer wanted = new NotedTransfer(state.reversals().whole(transfer));
+        NotedTransfer wanted = new NotedTransfer(state.reversals().whole(Debit.swept(transfer, state)));
         AccountView source = state.debited();
         AccountView destination = state.credited();
         if (!state.view(transfer.from().name(), source)) {
@@ -42,7 +43,9 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Idempot
             return refuse(wanted, new Denial(WalletRejection.DESTINATION_NOT_FOUND, 0));
         }
         long amount = wanted.transfer.amount();
-        Optional<WalletRejection> no = Transfer.refusal(source, destination, amount, transfer.currency())
+        Optional<WalletRejection> no = Transfer.foremost(
+                        Debit.refusal(source, amount, transfer.currency(), transfer.note(), false),
+                        Transfer.refusalToTake(destination, amount, transfer.currency()))
                 .or(() -> state.reversals().refusal(wanted.transfer));
         return no.isPresent() ? refuse(wanted, Denial.of(no.get(), source)) : Outcome.logged(wanted.moved(state));
     }
@@ -71,5 +74,10 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Idempot
     @Override
     public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
         return transfer.mismatch(state, first, moment);
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return List.of(transfer);
     }
 }

@@ -17,7 +17,7 @@ public final class Reversals {
 
     /** Replaces the amount 0 of a reversal with the unreversed remainder. */
     public Transfer whole(Transfer transfer) {
-        return transfer.amount() > 0 ? transfer : transfer.with(rest(transfer));
+        return transfer.amount() > 0 || transfer.note().original().isEmpty() ? transfer : transfer.with(rest(transfer));
     }
 
     /** Refuses a reversal that exceeds the remainder, or for which nothing remains. */

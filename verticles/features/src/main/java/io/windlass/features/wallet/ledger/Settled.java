@@ -24,12 +24,19 @@ public record Settled(CommandId id, long from, long to, Moment moment, int scale
 
     /** The answer to a transfer after which its accounts have {@code from} and {@code to}. */
     public static Answer of(Transfer transfer, long from, long to, Wallets state, Moment moment) {
-        return Answer.done(new Settled(
+        Settled settled = new Settled(
                 transfer.id(),
                 shown(state, transfer.from().name(), from),
                 shown(state, transfer.to().name(), to),
                 moment,
-                state.scaleOf(transfer.currency())));
+                state.scaleOf(transfer.currency()));
+        return Answer.done(
+                !transfer.note().is(Note.SWEEP)
+                        ? settled
+                        : out -> {
+                            settled.write(out);
+                            out.text("amount", Decimals.format(transfer.amount(), settled.scale));
+                        });
     }
 
     /** The balance that an answer shows of the account {@code name}. */

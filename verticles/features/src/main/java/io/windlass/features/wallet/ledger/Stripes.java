@@ -1,8 +1,11 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -46,11 +49,15 @@ public final class Stripes {
     private final Records<Id128, Stripe> stripes;
     private final Records<Id128, Closing> closings;
     private final Rows<NamedRow> handles;
+private final SortedRecords<StripeLock> locksByEnd;
+    private final Records<Id128, StripeLock> locks;
 
     Stripes(TableSource source) {
         this.stripes = Stripe.ROWS.in(source);
         this.closings = Closing.ROWS.in(source);
-        this.handles = source.rows(HANDLES);
+        this.locks = StripeLock.ROWS.in(source);
+        this.locksByEnd = locks.sortedBy(StripeLock::untilNanos);
+this.handles = source.rows(HANDLES);
     }
 
     /** The id whose partition runs a transfer from a striped account. */
@@ -162,4 +169,11 @@ public final class Stripes {
             closings.put(closing);
         }
     }
+
+    public Records<Id128, StripeLock> locks() {
+        return locks;
+    }
+
+/** The locks that have expired. Committed rows only. */
+public List<StripeLock> expiredLocks(Deadlines deadlines) { return locksByEnd.due(deadlines, COUNT_MAX); }
 }

@@ -18,6 +18,7 @@ import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -40,7 +41,7 @@ import java.util.function.BiFunction;
  */
 @Message(value = WalletCommand.TRANSFER, format = 1)
 public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, long amount, int currency, Note note)
-        implements WalletCommand, IdempotentCommand<Wallets> {
+        implements WalletCommand, Spending, IdempotentCommand<Wallets> {
     public static final String SAME_ACCOUNT = "same-account";
     public static final String ID_IN_FUTURE = "id-in-future";
 
@@ -194,8 +195,11 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
     /** The refusal of an amount between two existing accounts, if there is one. */
     public static Optional<WalletRejection> refusal(
             AccountView source, AccountView destination, long amount, int currency) {
-        Optional<WalletRejection> first = refusalToGive(source, amount, currency);
-        Optional<WalletRejection> second = refusalToTake(destination, amount, currency);
+        return foremost(refusalToGive(source, amount, currency), refusalToTake(destination, amount, currency));
+    }
+
+    /** Of two refusals, the one with higher precedence. */
+    static Optional<WalletRejection> foremost(Optional<WalletRejection> first, Optional<WalletRejection> second) {
         boolean isSecond =
                 second.isPresent() && (first.isEmpty() || second.get().compareTo(first.get()) < 0);
         return isSecond ? second : first;
@@ -279,7 +283,7 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
         boolean isSame = amount == 0
                 ? other.note.original().filter(Note.Original::isRest).isPresent()
                 : number(state).compareTo(other.number(state)) == 0;
-        if (!isSame) {
+        if (!isSame && !note.is(Note.SWEEP)) {
             differs.add("amount");
         }
         return differs.compare("currency", currency, other.currency);
@@ -324,5 +328,10 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
         AccountId from = accounts.apply(tenant, source.text());
         Transfer plain = new Transfer(id, tenant, from, accounts.apply(tenant, source.text()), amount, currency);
         return (flags & NOTED) == 0 ? plain : plain.with(Note.read(source));
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return List.of(this);
     }
 }

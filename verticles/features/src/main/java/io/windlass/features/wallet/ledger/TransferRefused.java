@@ -156,4 +156,9 @@ public record TransferRefused(
                 Party.read(from, source),
                 Party.read(to, source));
     }
+
+    @Override
+    public Optional<Denial> denied() {
+        return Optional.of(new Denial(rejection, available));
+    }
 }

@@ -5,6 +5,7 @@ import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The events of the wallet.
@@ -25,5 +26,10 @@ public interface WalletEvent extends DescribedEvent<Wallets> {
     @Override
     default List<BusinessEvent> businessEvents(Wallets state, Moment moment) {
         return state.businessEvents(this, moment);
+    }
+
+    /** The reason, if the partition of the payer has refused a single transfer or hold. */
+    default Optional<Denial> denied() {
+        return Optional.empty();
     }
 }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The fields of the wallet's requests, each declared once. */
 public final class WalletFields {
     private static final String INVALID_ID = "invalid-id";
-    private static final String METADATA_TOO_LARGE = "metadata-too-large";
+    public static final String METADATA_TOO_LARGE = "metadata-too-large";
 
     /** The ids that the fast path accepts; others take the normal reader. */
     public static final TokenType USUAL_ID = FieldTypes.token(" !#-\\[\\]-~", " !#-\\[\\]-~", 1, 200, INVALID_ID);
@@ -114,7 +114,7 @@ public final class WalletFields {
     private WalletFields() {}
 
     /** The id of a request that moves or reserves money. */
-    private static Field<String> id(String example) {
+    public static Field<String> id(String example) {
         return Field.body("transaction_id", ID_TYPE, example).orElse("missing-transaction-id");
     }
 
@@ -139,7 +139,7 @@ public final class WalletFields {
     }
 
     /** Reads a map of strings and enforces the size limits of metadata. */
-    static final class MetadataType implements FieldType<Metadata> {
+    public static final class MetadataType implements FieldType<Metadata> {
         private static final int COUNT_MAX = 16;
         private static final int TEXT_BYTES_MAX = 1_024;
         private static final int BYTES_MAX = 4_096;

@@ -137,4 +137,10 @@ public enum WalletRejection implements Rejection {
         }
         throw new Invariant("a logged refusal has a code that this build does not know");
     }
+
+    /** A group logs why one of its holds is missing. */
+    @Override
+    public boolean isSometimesFinal() {
+        return !isFinal() && name().startsWith("HOLD_");
+    }
 }

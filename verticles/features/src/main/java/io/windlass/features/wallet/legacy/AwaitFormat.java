@@ -7,7 +7,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
-/** A node of 0.3.0 sends it in place of a request that needs format 3, until it has learnt of the raise. */
+/** A node sends it in place of a request that needs a newer format, until it has learnt of the raise. */
 @Message(value = 0x0141, format = 3)
 public record AwaitFormat(int tenant) implements WalletCommand {
     @Override

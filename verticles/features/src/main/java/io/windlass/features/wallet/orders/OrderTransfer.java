@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.orders;
 
 import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -11,6 +12,7 @@ import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 
 /**
  * Moves money for another feature, as a client's transfer would.
@@ -23,7 +25,7 @@ import io.windlass.kernel.rule.Outcome;
  */
 @Message(value = 0x0170, format = 2)
 public record OrderTransfer(Arrival arrival, int answer, String subject, Transfer transfer, int partition)
-        implements WalletCommand, ChannelCommand<Wallets> {
+        implements WalletCommand, Spending, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         if (!state.hasCurrency(transfer.currency())) {
@@ -54,5 +56,10 @@ public record OrderTransfer(Arrival arrival, int answer, String subject, Transfe
             return new TransferAcross(transfer, partition, false).decideNew(state, moment);
         }
         return transfer.note().isEmpty() ? transfer.decideNew(state) : new NotedTransfer(transfer).decideNew(state);
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return List.of(transfer);
     }
 }

@@ -79,6 +79,8 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     private final Sink tails = new Sink(0);
     private long[] words;
     private int count;
+    private short[] routes = {};
+    private int[] rounds = {};
 
     /** The items that were answered before they were routed. */
     private final BitSet refused = new BitSet();
@@ -183,7 +185,38 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
                 batch.add(index, local(transfer), catalog.route(transfer), partitions);
             }
         }
-        return batch.isEmpty() ? Optional.empty() : Optional.of(any -> batch.claim(partitions, first, this::refuse));
+        Chains chains = new Chains(this, partitions);
+        return batch.isEmpty() && chains.isEmpty()
+                ? Optional.empty()
+                : Optional.of(any -> batch.claim(partitions, first, this::refuse)
+                        .then(() -> chains.rounds())
+                        .map(found -> {
+                            rounds = found;
+                            return Plan.OK;
+                        }));
+    }
+
+    @Override
+    public int round(int index) {
+        return rounds.length == 0 ? 0 : rounds[index];
+    }
+
+    Id128 payer(int index) {
+        return pair(index, FROM);
+    }
+
+    Id128 payee(int index) {
+        return pair(index, TO);
+    }
+
+    long amount(int index) {
+        return word(index, AMOUNT);
+    }
+
+    /** The index of the partition of a payer. */
+    int home(int index, int partitions) {
+        Route route = kind(index) == RECORD ? records.get(index).route().deciding() : Route.of(tenant, from(index));
+        return route.partition(partitions).orElseThrow();
     }
 
     private void refuse(Answer answer, int index) {
@@ -200,8 +233,15 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (partitions == 1) {
             return 0;
         }
-        Route route = kind == RECORD ? records.get(index).route() : catalog.route(withoutNote(index));
-        return route.partition(partitions).orElse(SEVERAL);
+        if (routes.length < count) {
+            routes = new short[count];
+            Arrays.fill(routes, (short) NOBODY);
+        }
+        if (routes[index] == NOBODY) {
+            Route route = kind == RECORD ? records.get(index).route() : catalog.route(withoutNote(index));
+            routes[index] = (short) route.partition(partitions).orElse(SEVERAL);
+        }
+        return routes[index];
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -14,6 +15,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /**
  * The source's partition permanently refused a cross-partition transfer; it touches no account:
@@ -65,5 +67,10 @@ public record ReserveRefused(TransferAcross cause, WalletRejection rejection, lo
     static ReserveRefused read(Source source) {
         TransferAcross cause = TransferAcross.read(source);
         return new ReserveRefused(cause, WalletRejection.ofLogged(source.u8()), source.u64());
+    }
+
+    @Override
+    public Optional<Denial> denied() {
+        return Optional.of(new Denial(rejection, available));
     }
 }

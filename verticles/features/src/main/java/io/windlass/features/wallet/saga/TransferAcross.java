@@ -3,6 +3,8 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Debit;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -15,6 +17,7 @@ import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,7 +34,7 @@ import java.util.Optional;
  */
 @Message(value = 0x0109, format = 2)
 public record TransferAcross(Transfer transfer, int partition, boolean isAwaited)
-        implements WalletCommand, LastingCommand<Wallets> {
+        implements WalletCommand, Spending, LastingCommand<Wallets> {
     @Override
     public void write(Sink sink) {
         transfer.write(sink);
@@ -49,9 +52,9 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
         if (!state.view(transfer.from().name(), source)) {
             return refuse(transfer, WalletRejection.SOURCE_NOT_FOUND, 0);
         }
-        Transfer wanted = state.reversals().whole(transfer);
+        Transfer wanted = state.reversals().whole(Debit.swept(transfer, state));
         long amount = wanted.amount();
-        Optional<WalletRejection> no = Transfer.refusalToHold(source, amount, transfer.currency())
+        Optional<WalletRejection> no = Debit.refusal(source, amount, transfer.currency(), transfer.note(), true)
                 .or(() -> state.reversals().refusal(wanted));
         if (no.isPresent()) {
             boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
@@ -98,5 +101,10 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
 
     public static TransferAcross read(Source source) {
         return new TransferAcross(Transfer.read(source), source.u32(), source.u8() != 0);
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return List.of(transfer);
     }
 }

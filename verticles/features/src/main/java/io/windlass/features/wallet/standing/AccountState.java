@@ -5,7 +5,7 @@ import io.windlass.kernel.record.StoredCodes;
 
 /**
  * The directions in which an account lets money through. The codes are part of the stored layout:
- * bit 0 stops debits, bit 1 stops credits, 4 is closed.
+ * bit 0 stops debits, bit 1 stops credits, bit 3 captures; 4 is closed.
  */
 public enum AccountState implements StoredCode {
     /** Debits and credits are allowed. */
@@ -17,7 +17,9 @@ public enum AccountState implements StoredCode {
     /** Debits and credits are blocked. */
     FROZEN(3),
     /** The account is closed permanently. */
-    CLOSED(4);
+    CLOSED(4),
+    /** Debits, credits and the captures of its holds are blocked. Since format 4. */
+    FROZEN_ALL(11);
 
     public static final StoredCodes<AccountState> CODES = StoredCodes.of(AccountState.class);
 

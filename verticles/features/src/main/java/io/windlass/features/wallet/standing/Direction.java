@@ -10,7 +10,9 @@ public enum Direction implements StoredCode {
     /** Money coming in. */
     CREDIT(2),
     /** Both. */
-    BOTH(3);
+    BOTH(3),
+    /** Both, and the captures of its holds. Since format 4. */
+    ALL(11);
 
     public static final StoredCodes<Direction> CODES = StoredCodes.of(Direction.class);
 

@@ -1,7 +1,9 @@
 package io.windlass.features.wallet.tcc;
 
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Debit;
 import io.windlass.features.wallet.ledger.Denial;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -25,6 +27,9 @@ final class Changes {
      * held. That is safe because a partition confirms all its shares in one event.
      */
     private boolean isNet;
+
+    /** The note of the group. */
+    private Note note = Note.NONE;
 
     /** The changes of one account. */
     private record Sums(long posted, long held, long incoming) {
@@ -56,6 +61,7 @@ final class Changes {
     }
 
     private Optional<FailedLeg> attempt(List<Share> shares, boolean isReserved) {
+        note = shares.isEmpty() ? Note.NONE : shares.get(0).note();
         for (int i = 0; i < shares.size(); i++) {
             Share share = shares.get(i);
             AccountView view = view(share);
@@ -95,9 +101,7 @@ final class Changes {
         Optional<WalletRejection> no;
         if (share.gives()) {
             long all = -share.amount() + (isReserved ? sums.held - brought : -sums.posted);
-            no = isReserved
-                    ? Transfer.refusalToHold(view, Math.max(0, all), share.currency())
-                    : Transfer.refusalToGive(view, Math.max(0, all), share.currency());
+            no = Debit.refusal(view, all, share.currency(), note, isReserved);
         } else {
             long all = share.amount() + (isReserved ? sums.incoming : sums.posted);
             no = isReserved

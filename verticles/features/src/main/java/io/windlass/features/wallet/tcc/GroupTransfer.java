@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletCommand;
@@ -46,7 +47,7 @@ import java.util.stream.Stream;
  */
 @Message(value = 0x0116, format = 2)
 public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
-        implements WalletCommand, LastingCommand<Wallets> {
+        implements WalletCommand, Spending, LastingCommand<Wallets> {
     private static final int LEG_BYTES = 512;
 
     /** A message, like a list in a row, has at most 65,535 bytes. */
@@ -79,7 +80,9 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
 
     @Override
     public int bytes() {
-        return LEG_BYTES * legs.size() + (first().note().hasText() ? Metadata.COMMAND_BYTES : 0);
+        return LEG_BYTES * legs.size()
+                + (first().note().hasText() ? Metadata.COMMAND_BYTES : 0)
+                + (legs.stream().anyMatch(leg -> leg.transfer().note().own().isPresent()) ? Metadata.COMMAND_BYTES : 0);
     }
 
     @Override
@@ -172,8 +175,8 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         }
         Differences differs = new Differences();
         if (first instanceof GroupEvent event && event.isGroup()) {
-            // The legs of a reversal follow from what was left to reverse.
-            if (first().note().original().isEmpty()) {
+            // The legs of a full reversal follow from what was left to reverse.
+            if (!reversesRest() || !event.group().reversesRest()) {
                 differs.compare("legs", transfers(), event.group().transfers());
             }
             first().note().compare(event.group().first().note(), differs);
@@ -194,7 +197,12 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     }
 
     private List<Transfer> transfers() {
-        return legs.stream().map(leg -> leg.transfer().with(Note.NONE)).toList();
+        return legs.stream()
+                .map(leg -> leg.transfer()
+                        .with(Note.NONE
+                                .ofLeg(leg.transfer().note().own())
+                                .reversing(leg.transfer().note().original())))
+                .toList();
     }
 
     @Override
@@ -205,5 +213,14 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     @Override
     public boolean isOpen(Wallets committed) {
         return committed.begun(first().from().name(), id().value()) != 0;
+    }
+
+    @Override
+    public List<Transfer> spent() {
+        return legs.stream().map(Leg::transfer).toList();
+    }
+
+    private boolean reversesRest() {
+        return first().note().original().filter(Note.Original::isRest).isPresent();
     }
 }

@@ -63,8 +63,11 @@ public record Share(
         for (int i = 0; i < legs.size(); i++) {
             Leg leg = legs.get(i);
             Transfer moved = leg.transfer();
-            Note own = Note.NONE.reversing(
-                    moved.note().original().filter(original -> original.part().isPresent()));
+            Note own = Note.NONE
+                    .reversing(moved.note()
+                            .original()
+                            .filter(original -> original.part().isPresent()))
+                    .ofLeg(moved.note().own());
             if (leg.from() == partition) {
                 shares.add(given(i, moved, leg.to()).with(own));
             }

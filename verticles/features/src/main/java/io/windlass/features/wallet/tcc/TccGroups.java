@@ -83,4 +83,8 @@ public final class TccGroups {
     void forgetCancelled(OpenGroup.Id id) {
         branch(id).filter(Branch::isCancelled).ifPresent(branch -> forget(id));
     }
+
+    public boolean hasBranches() {
+        return branches.count() > 0;
+    }
 }

@@ -136,11 +136,12 @@ class WalletAccountsTest {
     }
 
     @Test
-    void limitIsNeverBelowWhatIsUsed() {
+    void limitBelowWhatIsUsedStopsOnlyNewDebits() {
         wallet.withCustomers("0", "alice", "bob");
         assertTrue(limit("alice", "10.00").contains("\"overdraft_limit\":\"10.00\""));
         wallet.transfer("t", "alice", "bob", "4");
-        assertEquals("invalid-state-transition {}", limit("alice", "3.99"));
+        assertTrue(limit("alice", "3.99").contains("\"available\":\"-0.01\""));
+        assertTrue(wallet.transfer("u", "alice", "bob", "0.01").startsWith("insufficient-funds"));
         assertTrue(limit("alice", "4").contains("\"available\":\"0.00\""));
         int logged = wallet.logged();
         assertTrue(limit("alice", "4.00").startsWith("DONE"));

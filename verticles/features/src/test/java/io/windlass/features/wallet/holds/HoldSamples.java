@@ -12,6 +12,7 @@ import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedRefused;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferNoted;
@@ -58,12 +59,18 @@ public final class HoldSamples {
                 new HoldCommand.CaptureHold(target, id, "bob", "0.17", true, false, Note.NONE);
         Posting from = new Posting(0x33, 0x34, 0x35, 0x36, 0x37, 0, Skips.NONE);
         Posting to = new Posting(0x43, 0x44, 0x45, 0x46, 0x47, 1, new Skips(0x40, 0, 0));
-        Release release = new Release(hold, from, Optional.of(to));
+        Release release = new Release(hold, from, Optional.of(to), Optional.empty());
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("HoldPlaced", new HoldEvent.HoldPlaced(place, from, Optional.of(to)));
         samples.put(
                 "HoldRefused", new HoldEvent.HoldRefused(place, new Denial(WalletRejection.INSUFFICIENT_FUNDS, 0x30)));
-        samples.put("HoldCaptured", new HoldEvent.HoldCaptured(capture, hold, 0x11, 0x12, from, Optional.of(to)));
+        samples.put(
+                "HoldCaptured-remark",
+                new HoldEvent.HoldCaptured(
+                        capture, hold, 0x11, 0x12, from, Optional.of(to), Remark.of("rent", Metadata.NONE)));
+        samples.put(
+                "HoldCaptured",
+                new HoldEvent.HoldCaptured(capture, hold, 0x11, 0x12, from, Optional.of(to), Optional.empty()));
         samples.put(
                 "CaptureRefused",
                 new HoldEvent.CaptureRefused(capture, hold, new Denial(WalletRejection.CAPTURE_EXCEEDS_HOLD, 0)));
@@ -127,7 +134,7 @@ public final class HoldSamples {
         LegsApplied applied = new LegsApplied(
                 List.of(from),
                 List.of(Share.given(1, order, 3)),
-                List.of(new LegsApplied.HoldChange(hold, Hold.Status.HELD, true, 5, 6)));
+                List.of(new LegsApplied.HoldChange(hold, Hold.Status.HELD, true, 5, 6, Optional.empty())));
         FailedLeg failure = new FailedLeg(1, new Denial(WalletRejection.HOLD_EXPIRED, 0));
         Arrival arrival = new Arrival(0x301, 0x42);
         GroupPart.Id id = new GroupPart.Id(1, 2, 3, true);

@@ -1,0 +1,109 @@
+package io.windlass.server.it.wallet;
+
+import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Four partitions give the answers of one, while money is on its way between them. */
+class InFlightIT {
+    private static final String A = Slots.idIn(0, 0, 4);
+    private static final String B = Slots.idIn(0, 1, 4);
+    private static final String C = Slots.idIn(0, 2, 4);
+    private static final String FROZEN = Slots.idIn(0, 3, 4);
+    private static final List<String> ALL = List.of(A, B, C, FROZEN);
+
+    @Test
+    void aPassingStateGivesNoLastingAnswer(@TempDir Path data) throws IOException {
+        try (RunningServer server =
+                        Launch.on(data).with("groups.money.partitions=4").startReady();
+                Purse purse = Purse.of(server)) {
+            Client http = server.client();
+            http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+            ALL.forEach(id ->
+                    http.put("/v1/accounts/" + id, Bodies.account("customer")).expect(201));
+            http.post("/v1/accounts/" + FROZEN + "/freeze", "{\"direction\":\"both\"}")
+                    .expect(200);
+            http.post("/v1/transfers", Bodies.transfer("bank", A, "11.00", "fund"))
+                    .expect(200);
+            http.post("/v1/holds", Bodies.transfer(A, C, "1.00", "h")).expect(201);
+
+            // The third would fit at once, and the open hold must not keep it waiting.
+            List<Purse.Result> results = purse.transfer(List.of(
+                    new Purse.Order(1, A, FROZEN, 900),
+                    new Purse.Order(2, A, B, 1_000),
+                    new Purse.Order(3, A, C, 100)));
+            assertEquals(
+                    List.of(1030, 0, 1032),
+                    results.stream().map(Purse.Result::code).toList());
+
+            aChainIsPaid(http);
+            aRecordedRefusalSaysSo(http);
+            noTransferSlipsPastIfVersion(http);
+sharesAreCheckedAndSweptOnce(http); } }
+
+private static void sharesAreCheckedAndSweptOnce(Client http) {
+http.put("/v1/accounts/fees", Bodies.account("system")).expect(201);
+String leg = "{\"from_account\":\"%s\",\"to_account\":\"fees\",\"currency\":\"USD\",%s}";
+String group = "{\"transaction_id\":\"split\",\"amount\":\"2\",\"legs\":[" + leg.formatted(A, "\"percent\":\"60\"") + ",%s]}";
+for (String wrong : List.of("\"percent\":\"41\"", "\"amount\":\"0.79\"", "\"rest\":false", "\"rest\":true,\"percent\":\"40\"")) {
+http.post("/v1/transfers/group", group.formatted(leg.formatted(B, wrong))).expect(400);
+}
+http.post("/v1/transfers/group", group.formatted(leg.formatted(B, "\"rest\":true"))).expect(200);
+String sweep = "{\"transaction_id\":\"to-%1$s\",\"from_account\":\"fees\",\"to_account\":\"%1$s\",\"currency\":\"USD\"}";
+List<CompletableFuture<Got>> sweeps = Stream.of(A, B, C).map(to -> http.startPost("/v1/transfers/sweep", sweep.formatted(to))).toList();
+assertEquals(List.of(200, 422, 422), sweeps.stream().map(one -> one.join().status()).sorted().toList());
+http.get("/v1/accounts/fees").has("/posted", "0.00");
+}
+
+    private static void aChainIsPaid(Client http) {
+        String chain = String.join(
+                ",",
+                Bodies.transfer(B, FROZEN, "10", "1"),
+                Bodies.transfer(B, C, "10", "2"),
+                Bodies.transfer(C, A, "10", "3"),
+                Bodies.transfer(A, "bank", "10", "4"),
+                Bodies.transfer(C, B, "1", "5"));
+        http.post("/v1/transfers/batch", "{\"transfers\":[" + chain + "]}")
+                .has("/results/3/status", "SUCCEEDED")
+                .has("/results/4/code", "insufficient-funds");
+    }
+
+    private static void aRecordedRefusalSaysSo(Client http) {
+        String capture = "{\"from_account\":\"" + A + "\",\"transaction_id\":\"%s\"}";
+        http.post("/v1/holds/h/capture", capture.formatted("c")).expect(200);
+        http.get("/v1/accounts/" + C).has("/posted", "1.00");
+        http.post("/v1/holds/h/capture", capture.formatted("d")).has("/outcome", "not-executed");
+        String leg = "{\"op\":\"capture\",\"hold_id\":\"h\",\"from_account\":\"" + A + "\"}";
+        http.post("/v1/transfers/group", "{\"transaction_id\":\"g\",\"legs\":[" + leg + "," + leg + "]}")
+                .problem(409, "hold-already-captured", "rejected", "never");
+    }
+
+    private static void noTransferSlipsPastIfVersion(Client http) {
+        for (int i = 0; i < 15; i++) {
+            long version = Long.parseLong(http.get("/v1/accounts/bank").at("/version"));
+            CompletableFuture<Got> change = http.startPost(
+                    "/v1/accounts/bank/metadata",
+                    "{\"metadata\":{\"n\":\"%d\"},\"if_version\":%d}".formatted(i, version));
+            http.post("/v1/transfers", Bodies.transfer("bank", ALL.get(i % 3), "1", "t-" + i))
+                    .expect(200);
+            Got changed = change.join();
+            if (changed.status() == 200) {
+                changed.has("/version", Long.toString(version + 1));
+            } else {
+                changed.has("/code", "version-mismatch");
+            }
+        }
+    }
+}

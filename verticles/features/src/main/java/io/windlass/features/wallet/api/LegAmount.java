@@ -1,0 +1,41 @@
+package io.windlass.features.wallet.api;
+
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.NameHolder;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import java.util.List;
+import java.util.Map;
+
+/** The amount that goes back from one leg of a group. */
+record LegAmount(long leg, String amount) implements NameHolder {
+    static final Field<List<LegAmount>> FIELD =
+            Field.optional("legs", FieldTypes.list(new Item(), LegsType.LEGS_MAX), "[{\"leg\":0,\"amount\":\"5.00\"}]");
+
+    @Override
+    public List<String> names() {
+        return List.of();
+    }
+
+    private static final class Item implements FieldType<LegAmount> {
+        private static final List<Field<?>> FIELDS =
+                List.of(Field.body("leg", WalletFields.LEG.type(), "0"), WalletFields.AMOUNT);
+
+        @Override
+        public Read<LegAmount> read(String name, Object raw) {
+            return raw instanceof Map<?, ?> item
+                    ? LegsType.members("a leg", FIELDS, item)
+                            .then(values ->
+                                    Read.good(new LegAmount((Long) values.get("leg"), (String) values.get("amount"))))
+                    : Read.bad(INVALID_FIELD, name, "each of " + name + " must be an object");
+        }
+
+        @Override
+        public Document schema() {
+            return LegsType.schema("reversed_leg", FIELDS);
+        }
+    }
+}

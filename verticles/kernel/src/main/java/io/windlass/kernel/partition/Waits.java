@@ -1,0 +1,103 @@
+package io.windlass.kernel.partition;
+
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.WaitingFeature;
+import io.windlass.kernel.partition.events.Hosted;
+import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** The commands that wait for a passing state, in their order; see {@link WaitingFeature}. */
+final class Waits {
+
+    private final Limits limits;
+    private final List<WaitingCommand<?>> commands = new ArrayList<>();
+    private final List<BooleanSupplier> obstacles = new ArrayList<>();
+    private final Set<Object> sources = new HashSet<>();
+    private final Set<Object> targets = new HashSet<>();
+    private long bytes;
+
+    Waits(Limits limits) {
+        this.limits = limits;
+    }
+
+    /** Whether packed commands may be decided without {@link #add}. */
+    @SuppressWarnings("unchecked") // A feature waits for its own state.
+    <S> boolean isClear(Hosted<S> hosted) {
+        return !(hosted.feature() instanceof WaitingFeature<?> feature)
+                || (commands.isEmpty() && !((WaitingFeature<S>) feature).isLocked(hosted.decided()));
+    }
+
+    /**
+     * Takes over a command that must not log its {@code outcome} yet; false if it may. Waiting commands get a quarter
+     * of the inbox, so that the messages which they wait for find room.
+     */
+    @SuppressWarnings("unchecked")
+    <S> boolean add(WaitingCommand<S> one, Outcome<S> outcome) {
+        Hosted<S> hosted = one.hosted();
+        if (!(outcome instanceof Outcome.Logged<S> logged) || !(hosted.feature() instanceof WaitingFeature<?> any)) {
+            return false;
+        }
+        WaitingFeature<S> feature = (WaitingFeature<S>) any;
+        Optional<BooleanSupplier> obstacle = Optional.empty();
+        if (sources.isEmpty() || Collections.disjoint(sources, feature.sources(one.command(), hosted.decided()))) {
+            Event<S> last = logged.events().get(logged.events().size() - 1);
+            obstacle = feature.obstacle(one.command(), last, hosted.decided(), hosted.committed(), targets);
+            if (obstacle.isEmpty()) {
+                return false;
+            }
+        }
+        if (commands.size() > limits.inboxCommands() / 4 || bytes > limits.inboxBytes() / 4) {
+            one.refuse(Unavailable.IN_FLIGHT);
+            return true;
+        }
+        sources.addAll(feature.sources(one.command(), hosted.decided()));
+        targets.addAll(feature.targets(one.command()));
+        obstacle.ifPresent(obstacles::add);
+        commands.add(one);
+        bytes += one.bytes();
+        return true;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Whether an obstacle has gone. */
+    boolean isDue() {
+        return !obstacles.isEmpty() && !obstacles.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    /** Removes all commands, which are to be decided again. */
+    List<WaitingCommand<?>> takeAll() {
+        List<WaitingCommand<?>> all = List.copyOf(commands);
+        commands.clear();
+        obstacles.clear();
+        sources.clear();
+        targets.clear();
+        bytes = 0;
+        return all;
+    }
+
+    /**
+     * Like {@link #takeAll}, but refuses the commands that have used a quarter of their time: they may share a call
+     * with those of other clients.
+     *
+     * @param before commands that arrived before this monotonic time have used all of it
+     */
+    List<WaitingCommand<?>> expire(long before) {
+        Map<Boolean, List<WaitingCommand<?>>> late = takeAll().stream()
+                .collect(Collectors.partitioningBy(one -> one.since() - before < limits.waitNanos() / 4 * 3));
+        late.get(true).forEach(one -> one.refuse(Unavailable.IN_FLIGHT));
+        return late.get(false);
+    }
+}
