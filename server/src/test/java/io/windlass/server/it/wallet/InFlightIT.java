@@ -1,6 +1,5 @@
 package io.windlass.server.it.wallet;
 
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.endpoint.Slots;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,21 +51,32 @@ class InFlightIT {
             aChainIsPaid(http);
             aRecordedRefusalSaysSo(http);
             noTransferSlipsPastIfVersion(http);
-sharesAreCheckedAndSweptOnce(http); } }
+            sharesAreCheckedAndSweptOnce(http);
+        }
+    }
 
-private static void sharesAreCheckedAndSweptOnce(Client http) {
-http.put("/v1/accounts/fees", Bodies.account("system")).expect(201);
-String leg = "{\"from_account\":\"%s\",\"to_account\":\"fees\",\"currency\":\"USD\",%s}";
-String group = "{\"transaction_id\":\"split\",\"amount\":\"2\",\"legs\":[" + leg.formatted(A, "\"percent\":\"60\"") + ",%s]}";
-for (String wrong : List.of("\"percent\":\"41\"", "\"amount\":\"0.79\"", "\"rest\":false", "\"rest\":true,\"percent\":\"40\"")) {
-http.post("/v1/transfers/group", group.formatted(leg.formatted(B, wrong))).expect(400);
-}
-http.post("/v1/transfers/group", group.formatted(leg.formatted(B, "\"rest\":true"))).expect(200);
-String sweep = "{\"transaction_id\":\"to-%1$s\",\"from_account\":\"fees\",\"to_account\":\"%1$s\",\"currency\":\"USD\"}";
-List<CompletableFuture<Got>> sweeps = Stream.of(A, B, C).map(to -> http.startPost("/v1/transfers/sweep", sweep.formatted(to))).toList();
-assertEquals(List.of(200, 422, 422), sweeps.stream().map(one -> one.join().status()).sorted().toList());
-http.get("/v1/accounts/fees").has("/posted", "0.00");
-}
+    private static void sharesAreCheckedAndSweptOnce(Client http) {
+        http.put("/v1/accounts/fees", Bodies.account("system")).expect(201);
+        String leg = "{\"from_account\":\"%s\",\"to_account\":\"fees\",\"currency\":\"USD\",%s}";
+        String group = "{\"transaction_id\":\"split\",\"amount\":\"2\",\"legs\":["
+                + leg.formatted(A, "\"percent\":\"60\"") + ",%s]}";
+        for (String wrong : List.of(
+                "\"percent\":\"41\"", "\"amount\":\"0.79\"", "\"rest\":false", "\"rest\":true,\"percent\":\"40\"")) {
+            http.post("/v1/transfers/group", group.formatted(leg.formatted(B, wrong)))
+                    .expect(400);
+        }
+        http.post("/v1/transfers/group", group.formatted(leg.formatted(B, "\"rest\":true")))
+                .expect(200);
+        String sweep = "{\"transaction_id\":\"%1$s\",\"from_account\":\"fees\","
+                + "\"to_account\":\"%1$s\",\"currency\":\"USD\"}";
+        List<CompletableFuture<Got>> sweeps = Stream.of(A, B, C)
+                .map(to -> http.startPost("/v1/transfers/sweep", sweep.formatted(to)))
+                .toList();
+        assertEquals(
+                List.of(200, 422, 422),
+                sweeps.stream().map(one -> one.join().status()).sorted().toList());
+        http.get("/v1/accounts/fees").has("/posted", "0.00");
+    }
 
     private static void aChainIsPaid(Client http) {
         String chain = String.join(

@@ -312,7 +312,8 @@ final class Balances {
             crossings.stripes().changed(this, account);
         }
         // A lowered limit may leave an account below the floor, where it must not sink further.
-boolean low = account.available().signum() < 0 && account.posted().subtract(account.held()).compareTo(free) < 0;
+        boolean low = account.available().signum() < 0
+                && account.posted().subtract(account.held()).compareTo(free) < 0;
         Violation.unless(!low || account.kind() != CUSTOMER, "I3: below the floor");
     }
 

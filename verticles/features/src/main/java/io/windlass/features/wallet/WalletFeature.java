@@ -233,7 +233,10 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
         List<Command<Wallets>> due = new ArrayList<>();
-committed.stripes().expiredLocks(deadlines).forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
+        committed
+                .stripes()
+                .expiredLocks(deadlines)
+                .forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
         Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
         return due;
     }

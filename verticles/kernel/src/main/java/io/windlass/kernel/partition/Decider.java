@@ -4,7 +4,6 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.partition.events.EventCodec;
@@ -140,7 +139,7 @@ final class Decider {
             return true;
         }
         S state = run.hosted().decided();
-        boolean isFast = isFast(run);
+        boolean isFast = inbox.waits().isClear(run);
         for (int i = 0; i < count; i++) {
             int index = run.take();
             if (!isFast || !isUsual(run, state, index)) {
@@ -149,16 +148,11 @@ final class Decider {
                     run.giveBack();
                     return false;
                 }
-                isFast = isFast(run);
+                isFast = inbox.waits().isClear(run);
             }
         }
         run.promise(builder, outcomes);
         return true;
-    }
-
-    /** The steps of other partitions never wait: others wait for them. */
-    private boolean isFast(PackedRun<?> run) {
-        return run.packed() instanceof IncomingRun<?> || inbox.waits().isClear(run.hosted());
     }
 
     /**

@@ -26,7 +26,7 @@ final class Inbox {
     private final int capacity;
     private final long bytesMax;
     private final MemoryPool pool;
-    private final Waits waits;
+    private final WaitQueue waits;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
     private final ArrayDeque<InboxItem> parked = new ArrayDeque<>();
     private final Set<Object> parkedLanes = new HashSet<>();
@@ -44,10 +44,10 @@ final class Inbox {
         this.capacity = limits.inboxCommands();
         this.bytesMax = limits.inboxBytes();
         this.pool = limits.budget().commands();
-        this.waits = new Waits(limits);
+        this.waits = new WaitQueue(limits);
     }
 
-    Waits waits() {
+    WaitQueue waits() {
         return waits;
     }
 

@@ -18,13 +18,10 @@ import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
-import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -149,7 +146,6 @@ public sealed interface StripingCommand extends WalletCommand {
     /** Takes or releases a {@link StripeLock}. */
     @Message(value = 0x0136, format = 4)
     record LockStripe(Id128 name, long owner, boolean isLocked) implements StripingCommand, FreesSpace {
-        
 
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {

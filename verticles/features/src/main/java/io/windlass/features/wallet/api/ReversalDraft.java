@@ -6,7 +6,6 @@ import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
-import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -18,9 +17,6 @@ import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Access;
-import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
@@ -28,9 +24,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -42,14 +36,6 @@ import java.util.function.Function;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
-
-    static final Field<Boolean> FORCE = Field.optional("force", FieldTypes.flag(), "false");
-
-    /** A forced reversal creates debt, as an overdraft limit does. */
-    static final Access ACCESS = new Access.Raised(
-            Endpoint.Scope.WRITE,
-            Endpoint.Scope.OPERATE,
-            List.of(new Access.Condition<>(FORCE, isForced -> isForced, "true")));
 
     private final Request request;
     private final int tenant;
@@ -69,7 +55,7 @@ final class ReversalDraft {
         Optional<LegAmount> only = amounts.stream().findFirst().filter(any -> amounts.size() == 1);
         this.amount = only.map(LegAmount::amount).or(() -> request.find(WalletFields.PART));
         this.leg = only.map(LegAmount::leg).or(() -> request.find(WalletFields.LEG));
-        this.marks = request.find(FORCE).orElse(false) ? Note.FORCED : 0;
+        this.marks = ForcedReversal.isWanted(request) ? Note.FORCED : 0;
     }
 
     static Read<Plan<Wallets>> read(Request request) {
@@ -80,19 +66,15 @@ final class ReversalDraft {
                         || !draft.agrees(WalletFields.LEG, draft.leg))) {
             return Read.bad(FieldType.INVALID_FIELD, "legs", "legs names at least one leg, in place of leg and amount");
         }
-        if (draft.marks != 0 && !request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, "")) {
-            return Read.bad(Malformed.FORBIDDEN, "", "force needs wallet:write as well as wallet:operate");
-        }
-        if (draft.marks != 0 && !request.writes(Remark.FORMAT)) {
-            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
-        }
+
         WantedPayment wanted = new WantedPayment(
                 request,
                 request.get(WalletFields.FROM),
                 draft.original,
                 request.find(WalletFields.PAID),
                 request.find(WalletFields.CAPTURED));
-        return Read.good(new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)));
+        return ForcedReversal.checked(
+                request, new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)));
     }
 
     /**

@@ -99,7 +99,7 @@ final class TransferEndpoints {
                     118,
                     Endpoint.Method.POST,
                     "/v1/transfers/{transfer_id}/reverse",
-                    ReversalDraft.ACCESS,
+                    ForcedReversal.ACCESS,
                     "Reverses a transfer, a capture or a group, in full or in part",
                     List.of(
                             WalletFields.REVERSED,
@@ -112,7 +112,7 @@ final class TransferEndpoints {
                             WalletFields.LEG,
                             WalletFields.CAPTURED,
                             LegAmount.FIELD,
-                            ReversalDraft.FORCE),
+                            ForcedReversal.FIELD),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
                             WalletResults.TRANSFER,

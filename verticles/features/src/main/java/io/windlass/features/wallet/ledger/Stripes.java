@@ -1,7 +1,5 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.kernel.record.SortedRecords;
-import io.windlass.kernel.rule.Deadlines;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
@@ -12,6 +10,8 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
@@ -49,7 +49,7 @@ public final class Stripes {
     private final Records<Id128, Stripe> stripes;
     private final Records<Id128, Closing> closings;
     private final Rows<NamedRow> handles;
-private final SortedRecords<StripeLock> locksByEnd;
+    private final SortedRecords<StripeLock> locksByEnd;
     private final Records<Id128, StripeLock> locks;
 
     Stripes(TableSource source) {
@@ -57,7 +57,7 @@ private final SortedRecords<StripeLock> locksByEnd;
         this.closings = Closing.ROWS.in(source);
         this.locks = StripeLock.ROWS.in(source);
         this.locksByEnd = locks.sortedBy(StripeLock::untilNanos);
-this.handles = source.rows(HANDLES);
+        this.handles = source.rows(HANDLES);
     }
 
     /** The id whose partition runs a transfer from a striped account. */
@@ -174,6 +174,8 @@ this.handles = source.rows(HANDLES);
         return locks;
     }
 
-/** The locks that have expired. Committed rows only. */
-public List<StripeLock> expiredLocks(Deadlines deadlines) { return locksByEnd.due(deadlines, COUNT_MAX); }
+    /** The locks that have expired. Committed rows only. */
+    public List<StripeLock> expiredLocks(Deadlines deadlines) {
+        return locksByEnd.due(deadlines, COUNT_MAX);
+    }
 }

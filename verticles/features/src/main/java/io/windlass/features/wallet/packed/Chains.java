@@ -26,11 +26,11 @@ final class Chains {
         this.partitions = partitions;
         Set<Id128> payees = new HashSet<>();
         for (int i = 0; i < batch.count(); i++) {
-            if (!payees.isEmpty() && payees.contains(batch.payer(i))) {
-                credited.putIfAbsent(batch.payer(i), i);
-                payees.add(batch.payee(i));
+            if (!payees.isEmpty() && payees.contains(payer(i))) {
+                credited.putIfAbsent(payer(i), i);
+                payees.add(payee(i));
             } else if (crosses(i)) {
-                payees.add(batch.payee(i));
+                payees.add(payee(i));
             }
         }
     }
@@ -44,7 +44,7 @@ final class Chains {
         Map<Integer, List<Id128>> names = credited.values().stream()
                 .sorted()
                 .collect(Collectors.groupingBy(
-                        i -> batch.home(i, partitions), Collectors.mapping(batch::payer, Collectors.toList())));
+                        i -> batch.home(i, partitions), Collectors.mapping(this::payer, Collectors.toList())));
         return StripedAccount.spendable(names)
                 .recover(why -> Plan.done(Map.of()))
                 .map(this::rounds);
@@ -56,14 +56,14 @@ final class Chains {
         Map<Id128, Integer> arrived = new HashMap<>();
         int[] rounds = new int[batch.count()];
         for (int i = 0; i < rounds.length; i++) {
-            Id128 payer = batch.payer(i);
+            Id128 payer = payer(i);
             if (credited.containsKey(payer)) {
-                long rest = Math.max(0, left.getOrDefault(payer, 0L)) - batch.amount(i);
+                long rest = Math.max(0, left.getOrDefault(payer, 0L)) - batch.word(i, WrittenTransfers.AMOUNT);
                 left.put(payer, rest);
                 rounds[i] = rest < 0 ? arrived.getOrDefault(payer, 0) : 0;
             }
-            if (credited.containsKey(batch.payee(i))) {
-                arrived.merge(batch.payee(i), rounds[i] + (crosses(i) ? 1 : 0), Math::max);
+            if (credited.containsKey(payee(i))) {
+                arrived.merge(payee(i), rounds[i] + (crosses(i) ? 1 : 0), Math::max);
             }
         }
         return rounds;
@@ -71,5 +71,13 @@ final class Chains {
 
     private boolean crosses(int index) {
         return batch.partition(index, partitions) == PackedCommands.SEVERAL;
+    }
+
+    private Id128 payer(int index) {
+        return batch.pair(index, WrittenTransfers.FROM);
+    }
+
+    private Id128 payee(int index) {
+        return batch.pair(index, WrittenTransfers.TO);
     }
 }

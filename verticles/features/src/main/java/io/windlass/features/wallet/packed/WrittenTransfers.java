@@ -54,10 +54,10 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     private static final int COMMAND_BYTES = 512;
 
     private static final int WORDS = 11;
-    private static final int FROM = 0;
-    private static final int TO = 2;
+    static final int FROM = 0;
+    static final int TO = 2;
     private static final int ID = 4;
-    private static final int AMOUNT = 6;
+    static final int AMOUNT = 6;
     private static final int KIND = 7;
     private static final int FROM_HANDLE = 8;
     private static final int TO_HANDLE = 9;
@@ -199,18 +199,6 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     @Override
     public int round(int index) {
         return rounds.length == 0 ? 0 : rounds[index];
-    }
-
-    Id128 payer(int index) {
-        return pair(index, FROM);
-    }
-
-    Id128 payee(int index) {
-        return pair(index, TO);
-    }
-
-    long amount(int index) {
-        return word(index, AMOUNT);
     }
 
     /** The index of the partition of a payer. */
@@ -401,11 +389,11 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         return (int) word(index, KIND) & CURRENCY_MASK;
     }
 
-    private Id128 pair(int index, int at) {
+    Id128 pair(int index, int at) {
         return new Id128(word(index, at), word(index, at + 1));
     }
 
-    private long word(int index, int at) {
+    long word(int index, int at) {
         return words[index * WORDS + at];
     }
 }

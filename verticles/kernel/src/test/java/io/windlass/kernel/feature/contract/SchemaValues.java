@@ -32,7 +32,10 @@ record SchemaValues(Random random, Map<String, Object> known) {
             case "boolean" -> random.nextBoolean();
             case "integer" -> whole(schema);
             case "number" -> new BigDecimal(whole(schema)).add(BigDecimal.valueOf(50, CENTS));
-            case "object" -> !schema.containsKey("properties") ? Map.of("name", "value") : object((Map<?, ?>) schema.get("properties"), schema.get("required"));
+            case "object" ->
+                !schema.containsKey("properties")
+                        ? Map.of("name", "value")
+                        : object((Map<?, ?>) schema.get("properties"), schema.get("required"));
             case "array" -> list((Map<?, ?>) schema.get("items"));
             default -> text(schema.get("examples"));
         };
@@ -61,12 +64,14 @@ record SchemaValues(Random random, Map<String, Object> known) {
                 object.put((String) name, of((Map<?, ?>) schema));
             }
         });
-// A leg has one of amount, percent and rest, and random shares seldom add up.
-if (properties.containsKey("rest") && random.nextInt(16) > 0) {
-object.keySet().removeAll(List.of("percent", "rest"));
-if (object.containsKey("currency")) { object.put("amount", of((Map<?, ?>) properties.get("amount"))); }
-}
-return object;
+        // A leg has one of amount, percent and rest, and random shares seldom add up.
+        if (properties.containsKey("rest") && random.nextInt(16) > 0) {
+            object.keySet().removeAll(List.of("percent", "rest"));
+            if (object.containsKey("currency")) {
+                object.put("amount", of((Map<?, ?>) properties.get("amount")));
+            }
+        }
+        return object;
     }
 
     private List<Object> list(Map<?, ?> items) {

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.WaitingFeature;
+import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.rule.Event;
@@ -17,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The commands that wait for a passing state, in their order; see {@link WaitingFeature}. */
-final class Waits {
+final class WaitQueue {
 
     private final Limits limits;
     private final List<WaitingCommand<?>> commands = new ArrayList<>();
@@ -26,14 +27,16 @@ final class Waits {
     private final Set<Object> targets = new HashSet<>();
     private long bytes;
 
-    Waits(Limits limits) {
+    WaitQueue(Limits limits) {
         this.limits = limits;
     }
 
-    /** Whether packed commands may be decided without {@link #add}. */
+    /** Whether packed commands may be decided without {@link #add}. Steps of other partitions never wait. */
     @SuppressWarnings("unchecked") // A feature waits for its own state.
-    <S> boolean isClear(Hosted<S> hosted) {
-        return !(hosted.feature() instanceof WaitingFeature<?> feature)
+    <S> boolean isClear(PackedRun<S> run) {
+        Hosted<S> hosted = run.hosted();
+        return run.packed() instanceof IncomingRun<S>
+                || !(hosted.feature() instanceof WaitingFeature<?> feature)
                 || (commands.isEmpty() && !((WaitingFeature<S>) feature).isLocked(hosted.decided()));
     }
 
