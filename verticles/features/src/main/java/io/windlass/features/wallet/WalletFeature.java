@@ -73,7 +73,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIndex.Indexing {
+public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIndex.Indexing, WalletWaits {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -236,13 +236,17 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
                 : List.of();
     }
 
-    /** Returns the commands that release expired holds, and those that move rows to files. */
+    /** Returns the commands that release expired holds and locks, and those that move rows to files. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
-        return Stream.concat(
-                        Holds.of(committed).over(deadlines, DUE_MAX).stream().map(hold -> new ExpireHold(hold.id())),
-                        ArchivalCommand.due(committed))
-                .toList();
+        List<Command<Wallets>> due = new ArrayList<>();
+        committed
+                .stripes()
+                .expiredLocks(deadlines)
+                .forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
+        Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
+        ArchivalCommand.due(committed).forEach(due::add);
+return due;
     }
 
     @Override

@@ -139,14 +139,16 @@ final class Decider {
             return true;
         }
         S state = run.hosted().decided();
+        boolean isFast = inbox.waits().isClear(run);
         for (int i = 0; i < count; i++) {
             int index = run.take();
-            if (!isUsual(run, state, index)) {
+            if (!isFast || !isUsual(run, state, index)) {
                 run.promiseBefore(builder, outcomes);
                 if (!decide(run, index)) {
                     run.giveBack();
                     return false;
                 }
+                isFast = inbox.waits().isClear(run);
             }
         }
         run.promise(builder, outcomes);
@@ -202,7 +204,11 @@ final class Decider {
         Moment moment = builder.next();
         Optional<Outcome<S>> written;
         try {
-            written = write(waiting, moment);
+            Optional<Outcome<S>> outcome = fetching.decide(waiting, moment);
+            if (outcome.isPresent() && inbox.waits().add(waiting, outcome.get())) {
+                return true;
+            }
+            written = write(outcome);
         } catch (RuntimeException | Error e) {
             refuse(e, waiting.onReply());
             return true;
@@ -221,9 +227,8 @@ final class Decider {
         return true;
     }
 
-    /** Decides a command and writes its events; empty if they need the next frame. */
-    private <S> Optional<Outcome<S>> write(WaitingCommand<S> waiting, Moment moment) {
-        Optional<Outcome<S>> outcome = fetching.decide(waiting, moment);
+    /** Writes the events of an outcome; empty if they need the next frame. */
+    private <S> Optional<Outcome<S>> write(Optional<Outcome<S>> outcome) {
         if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
             return outcome;
         }

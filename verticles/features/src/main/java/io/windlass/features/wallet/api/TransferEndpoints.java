@@ -100,7 +100,7 @@ final class TransferEndpoints {
                     118,
                     Endpoint.Method.POST,
                     "/v1/transfers/{transfer_id}/reverse",
-                    Endpoint.Scope.WRITE,
+                    ForcedReversal.ACCESS,
                     "Reverses a transfer, a capture or a group, in full or in part",
                     List.of(
                             WalletFields.REVERSED,
@@ -112,7 +112,9 @@ final class TransferEndpoints {
                             WalletFields.METADATA,
                             WalletFields.LEG,
                             WalletFields.CAPTURED,
-                            WantedPayment.KIND),
+                            WantedPayment.KIND,
+                            LegAmount.FIELD,
+                            ForcedReversal.FIELD),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
                             WalletResults.TRANSFER,

@@ -3,12 +3,15 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
@@ -46,10 +49,14 @@ public final class Stripes {
     private final Records<Id128, Stripe> stripes;
     private final Records<Id128, Closing> closings;
     private final Rows<NamedRow> handles;
+    private final SortedRecords<StripeLock> locksByEnd;
+    private final Records<Id128, StripeLock> locks;
 
     Stripes(TableSource source) {
         this.stripes = Stripe.ROWS.in(source);
         this.closings = Closing.ROWS.in(source);
+        this.locks = StripeLock.ROWS.in(source);
+        this.locksByEnd = locks.sortedBy(StripeLock::untilNanos);
         this.handles = source.rows(HANDLES);
     }
 
@@ -161,5 +168,14 @@ public final class Stripes {
         } else {
             closings.put(closing);
         }
+    }
+
+    public Records<Id128, StripeLock> locks() {
+        return locks;
+    }
+
+    /** The locks that have expired. Committed rows only. */
+    public List<StripeLock> expiredLocks(Deadlines deadlines) {
+        return locksByEnd.due(deadlines, COUNT_MAX);
     }
 }
