@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import java.io.IOException;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import java.util.function.Consumer;
 
@@ -25,4 +26,7 @@ record Callbacks(PartitionObserver observer) {
             observer.requestFailed(e);
         }
     }
+
+/** Tells the observer of an unreadable file; false for any other cause. */
+boolean reportIfDamage(Throwable cause) { if (cause instanceof IOException damage) { observer().damaged(damage); return true; } return false; }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.raft;
 
+import io.windlass.kernel.log.DamagedLogException;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.log.LogEntry;
@@ -72,4 +73,9 @@ record Departure(Library library, Supplier<ReplicaRecord> saved, Tail tail, Cons
     private boolean isPlaced() {
         return library.settings().placement().wanted().isPresent();
     }
+
+/** Handles an ACKNOWLEDGED message of {@link Supply}. Only the leader of a later term may shorten the log. */
+void requireAcknowledged(Source message) throws DamagedLogException {
+if (message.u32() == saved.get().term() && message.u64() > tail.durableIndex()) {
+throw new DamagedLogException(library.settings().log().directory(), 0, "acknowledged entries are missing"); }}
 }

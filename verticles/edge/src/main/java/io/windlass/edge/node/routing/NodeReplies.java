@@ -1,5 +1,7 @@
 package io.windlass.edge.node.routing;
 
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import java.util.Optional;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
@@ -77,4 +79,6 @@ final class NodeReplies {
     static Reply across() {
         return Reply.of(Answer.rejected(RoutingRejection.NOT_SUPPORTED_ACROSS_PARTITIONS));
     }
+
+static Optional<Unavailable> outage(PartitionVerticle partition) { return partition.outage().map(reason -> new Unavailable(Reason.NO_LEADER, reason)); }
 }
