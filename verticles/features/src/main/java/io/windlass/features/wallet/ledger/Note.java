@@ -191,7 +191,7 @@ public record Note(
         Optional<String> reference = request.find(WalletFields.REFERENCE);
         return reference.isEmpty()
                 ? this
-                : new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId(), reference)));
+                : new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId(), reference)), marks, own);
     }
 
     /** The client's text that finds the payment. */
@@ -271,12 +271,12 @@ public record Note(
                 description,
                 metadata,
                 original,
-                (flags & DETAILS) == 0 ? Optional.empty() : Optional.of(details(source)),
+                (flags & DETAILS) == 0 ? Optional.empty() : Optional.of(details(flags, source)),
                 flags & (SWEEP | FORCED),
                 (flags & REMARK) == 0 ? Optional.empty() : Optional.of(Remark.read(source)));
     }
 
-    private static Details details(Source source) {
+    private static Details details(int flags, Source source) {
         Optional<LocalDate> day = Optional.of(source.u32())
                 .filter(number -> number != NO_DAY)
                 .map(number -> LocalDate.ofEpochDay(number));
