@@ -184,7 +184,7 @@ groups:
                     # that an earlier version created
     writes: direct  # direct, buffered or mapped, as groups.money.writes
   queue:
-    partitions: 1   # logs of the message queue, over which topics spread; fixed at first use
+    partitions: 1   # logs of the message queue, over which topics spread; fixed by the first write
     writes: buffered  # buffered or mapped keep messages in the page cache for consumers; direct does not
   metrics:
     writes: direct  # direct, buffered or mapped, for the log of alerts and rules

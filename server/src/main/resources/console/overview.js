@@ -1,5 +1,5 @@
 /** The pages that span all systems: the overview and the search. */
-import { Problem, get, messageOf } from './core/api.js';
+import { Problem, messageOf } from './core/api.js';
 import { sparkline } from './core/chart.js';
 import { action } from './core/forms.js';
 import { rates } from './core/live.js';
@@ -23,18 +23,8 @@ const isLimited = () => SECTIONS.some((section) => section.count && isOn(section
 /** The subject of a sentence about an empty result. */
 const nothingSeen = () => (isLimited() ? 'Nothing that this key can read' : 'Nothing');
 
-/**
- * The groups that a first request creates, which fixes their number of partitions. A look at the overview must not.
- * @type {Record<string, string | undefined>}
- */
-const LAZY_GROUPS = { leaderboards: 'live', friends: 'live', places: 'live', queue: 'queue' };
-
-/** @param {Section} section @param {{name: string}[]} groups the groups that exist */
-async function read(section, groups) {
-  const group = LAZY_GROUPS[section.system];
-  if (group && !groups.some(({ name }) => name === group)) {
-    return { section, size: { count: 0, more: false, unit: ['', ''] }, failure: undefined, attention: [] };
-  }
+/** @param {Section} section */
+async function read(section) {
   /** @type {string | undefined} */
   let failure;
   const fail = (/** @type {unknown} */ error) => {
@@ -99,8 +89,7 @@ const links = (rows, label, none) => table(label, [
 
 async function overviewPage() {
   if (Date.now() - readAt > READ_MILLIS) {
-    const { groups } = await get('/v1/info');
-    reports = await Promise.all(readable().map((section) => read(section, groups)));
+    reports = await Promise.all(readable().map(read));
     readAt = Date.now();
   }
   const systems = SECTIONS.filter((section) => section.count);

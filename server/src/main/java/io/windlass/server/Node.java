@@ -1,5 +1,6 @@
 package io.windlass.server;
 
+import io.windlass.server.partitions.ClusterGroups;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -95,7 +96,7 @@ final class Node {
         this.partitions = partitions(onDiskFailure);
         this.data = new DataGuard(
                 vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onDiskFailure);
-        service.whenMissing(partitions::foundMissing);
+        service.whenMissing(new ClusterGroups(partitions, config.groups(), peers));
         peers.ifPresent(this::join);
         live.join(service, features, partitions);
         live.register(registry);

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions of a node, by group. A group is founded when it is needed first, here or on
+ * The partitions of a node, by group. A group is founded by its first write, here or on
  * another node.
  */
 public final class NodePartitions {
@@ -112,7 +112,13 @@ public final class NodePartitions {
         return isComplete;
     }
 
-    /** Founds a group that a request asks for, by its name, unless that has begun. Any thread. */
+    /** Whether this node knows that a group exists, or is being created. Any thread. */
+Future<Boolean> has(PartitionGroup group) {
+boolean isKnown = founded.containsKey(group) || isPlaced(group);
+return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> counts.isFounded(group), false);
+}
+
+/** Founds a group that a request asks for, by its name, unless that has begun. Any thread. */
     public void foundMissing(String group) {
         config.groups().named(group).ifPresent(this::foundOnce);
     }

@@ -1,5 +1,7 @@
 package io.windlass.server.systems;
 
+import io.windlass.kernel.endpoint.Plan;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.outbound.EffectRuns;
 import io.windlass.edge.node.outbound.EgressSettings;
@@ -40,7 +42,9 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
 
     /** The same log, as the retention of samples needs it. */
     SharedRetention.Log retentionLog() {
-        return new SharedRetention.Log(
-                alertEntries(), () -> service.knows(Features.find(features, AlertsFeature.class)));
+        AlertsFeature alerts = Features.find(features, AlertsFeature.class);
+Context context = vertx.getOrCreateContext();
+return new SharedRetention.Log(alertEntries(), () -> service.knows(alerts),
+() -> context.runOnContext(nothing -> service.runInGroup(alerts, count -> Plan.done(Plan.OK), reply -> {})));
     }
 }

@@ -207,14 +207,7 @@ public final class Metrics {
 
     /** Creating the group needs all nodes; a later change of the retention needs only most. */
     private void foundGroup(SampleBatch added) {
-        if (!added.isOwn() && retention.isToFound(forwarder::reachesAll)) {
-            vertx.executeBlocking(
-                    () -> {
-                        retention.load();
-                        return null;
-                    },
-                    false);
-        }
+        if (!added.isOwn()) { retention.found(forwarder::reachesAll); }
     }
 
     /** Flushes and closes the files. */

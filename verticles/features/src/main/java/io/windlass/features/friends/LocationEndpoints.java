@@ -155,6 +155,6 @@ final class LocationEndpoints {
                 new Verb.AtDesk<>(
                         Result.of(FRIENDS),
                         (desk, request, nowNanos, onAnswer) -> ((LiveDesk) desk)
-                                .ask(request.tenant(), request.get(user), metres(request), nowNanos, onAnswer)));
+                                .ask(request.tenant(), request.get(user), metres(request), nowNanos, onAnswer), Optional.of(Answer.rejected(FriendsRejection.USER_NOT_FOUND))));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
@@ -65,7 +66,12 @@ final class Inquiries {
         new Inquiry<>(hosted, question, now, callbacks.safe(onReply)).ask(Map.of());
     }
 
-    /** One question in progress. */
+    /** The answer for a position without an event, which a client may have supplied. */
+static Answer unknown(Feature<?> feature, long sequence, Moment newest) {
+return new Malformed(Malformed.UNKNOWN_POSITION, "", "there is no event of " + feature.name() + " at " + newest.position(sequence));
+}
+
+/** One question in progress. */
     private final class Inquiry<S> {
         private final Hosted<S> hosted;
         private final Question<S> question;
@@ -156,7 +162,7 @@ final class Inquiries {
             long sequence = logged.sequence();
             // Commits continue while a question reads events, so it may see newer sequences.
             if (sequence < 1 || sequence > now.get().sequence()) {
-                reply(Reply.at(unknown(sequence, newest), newest));
+                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
             } else if (mayWait()) {
                 lookup.read(
                         sequence,
@@ -164,7 +170,7 @@ final class Inquiries {
                             goOn();
                             Optional<Event<S>> event = hosted.typed(found);
                             if (event.isEmpty()) {
-                                reply(Reply.at(unknown(sequence, newest), newest));
+                                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
                             } else {
                                 S state = hosted.committed();
                                 take(logged.reader().read(state, event.get(), moment), newest);
@@ -211,14 +217,7 @@ final class Inquiries {
             }
         }
 
-        /** The answer for a position without an event, which a client may have supplied. */
-        private Answer unknown(long sequence, Moment newest) {
-            String position = newest.position(sequence);
-            return new Malformed(
-                    Malformed.UNKNOWN_POSITION,
-                    "",
-                    "there is no event of " + hosted.feature().name() + " at " + position);
-        }
+        
 
         private void fail(Throwable cause) {
             callbacks.observer().requestFailed(cause);

@@ -28,9 +28,10 @@ public final class SharedRetention {
     /**
      * The log of the group {@code metrics}.
      *
-     * @param isFounded whether the group exists; its first request creates it
+     * @param isFounded whether the group exists
+ * @param found begins to create it
      */
-    public record Log(Entries entries, BooleanSupplier isFounded) {}
+    public record Log(Entries entries, BooleanSupplier isFounded, Runnable found) {}
 
     /**
      * Connects the stores of a node with the log.
@@ -43,13 +44,10 @@ public final class SharedRetention {
         this.isSource = isSource;
     }
 
-    /** True, once, if the group is missing and {@code canFound}. Any thread; does not wait. */
-    public boolean isToFound(BooleanSupplier canFound) {
-        return !hasFounded.get()
-                && canFound.getAsBoolean()
-                && hasFounded.compareAndSet(false, true)
-                && !log.isFounded().getAsBoolean();
-    }
+    /** Creates the group, once, as soon as {@code canFound}. Any thread; does not wait. */
+public void found(BooleanSupplier canFound) {
+if (!hasFounded.get() && canFound.getAsBoolean() && hasFounded.compareAndSet(false, true)) { log.found().run(); }
+}
 
     /**
      * Copies the log to the stores; false if it does not answer, and may have another retention.
@@ -73,7 +71,7 @@ public final class SharedRetention {
     }
 
     /**
-     * Copies the log to the stores, and creates the group if there is none.
+     * Copies the log to the stores.
      *
      * @throws AlertingException if the log does not answer
      */

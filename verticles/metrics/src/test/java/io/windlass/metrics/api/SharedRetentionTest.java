@@ -59,7 +59,7 @@ class SharedRetentionTest {
             stores = new SampleStores(directory.resolve(name), 9, () -> now);
             opened.add(stores);
             Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
-            shared = new SharedRetention(new SharedRetention.Log(entries, () -> true), stores, () -> true);
+            shared = new SharedRetention(new SharedRetention.Log(entries, () -> true, () -> {}), stores, () -> true);
             ClusterPeers alone =
                     new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
             put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)

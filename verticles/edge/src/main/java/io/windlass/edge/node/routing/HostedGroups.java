@@ -15,7 +15,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
- * The partitions of a node by group. A missing group is created by its first request. The request
+ * The partitions of a node by group. A missing group is created by its first write. The request
  * waits with a timeout, because creating a group needs all nodes of the cluster. Any thread.
  */
 final class HostedGroups {
@@ -25,7 +25,7 @@ final class HostedGroups {
     private final Vertx vertx;
     private final List<Early> waiting = new ArrayList<>();
     private volatile Map<String, HostedGroup> groups = Map.of();
-    private volatile Consumer<String> founder = group -> {};
+    private volatile GroupFounder founder = group -> {};
 
     /** A request waiting for its group; one of its two actions runs on the caller's loop. */
     private record Early(String group, Mailbox<Runnable> home, Runnable again, Runnable refusal) {}
@@ -34,8 +34,9 @@ final class HostedGroups {
         this.vertx = vertx;
     }
 
-    /** Sets the callback that creates a missing group by name; it must ignore repeated calls. */
-    void whenMissing(Consumer<String> newFounder) {
+    GroupFounder founder() { return founder; }
+
+    void whenMissing(GroupFounder newFounder) {
         founder = newFounder;
     }
 
@@ -111,7 +112,7 @@ final class HostedGroups {
         if (!await(early)) {
             return false;
         }
-        founder.accept(feature.group());
+        founder.found(feature.group());
         vertx.setTimer(WAIT_MILLIS, timer -> giveUp(early));
         return true;
     }

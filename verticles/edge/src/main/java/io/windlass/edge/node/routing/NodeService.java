@@ -31,6 +31,7 @@ public final class NodeService implements Service, RunService {
     private final Questions questions;
     private final Messengers messengers;
     private final Desks desks;
+private final EmptyGroups empty;
     private final Relays relays;
 
     private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
@@ -43,7 +44,8 @@ public final class NodeService implements Service, RunService {
         this.relays = new Relays(groups);
         this.questions = new Questions(vertx, groups, callers, relays::relay);
         this.messengers = new Messengers(groups, () -> forwarding);
-        this.desks = new Desks(groups, callers, this);
+        this.empty = new EmptyGroups(this, groups, callers);
+this.desks = new Desks(groups, callers, this);
     }
 
     /**
@@ -70,11 +72,8 @@ public final class NodeService implements Service, RunService {
         onHosted = callback;
     }
 
-    /**
-     * Sets the callback that creates a group by name on first use; it must ignore repeated calls.
-     * Call before {@link #open}.
-     */
-    public void whenMissing(Consumer<String> founder) {
+    /** Call before {@link #open}. */
+public void whenMissing(GroupFounder founder) {
         groups.whenMissing(founder);
     }
 
@@ -183,10 +182,12 @@ public final class NodeService implements Service, RunService {
             onReply.accept(NodeReplies.starting());
             return;
         }
-        if (isFounding(feature, () -> call(feature, verb, request, onReply), onReply)) {
-            return;
-        }
-        new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
+        Runnable again = () -> call(feature, verb, request, onReply);
+if (mayBeEmpty(feature) && EmptyGroupRun.serves(verb)) {
+empty.serve(feature, (run, way) -> run.call(verb, request, way), again, onReply);
+} else if (!isFounding(feature, again, onReply)) {
+new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
+}
     }
 
     @Override
@@ -246,7 +247,9 @@ public final class NodeService implements Service, RunService {
             Freshness freshness,
             Consumer<List<Reply>> onReplies) {
         Runnable again = () -> askAll(feature, inquiries, freshness, onReplies);
-        if (!isEarly(feature, again, inquiries.size(), onReplies)) {
+        if (mayBeEmpty(feature)) {
+empty.serve(feature, (run, way) -> run.askAll(inquiries, onReplies), again, refusal -> onReplies.accept(NodeReplies.repeated(inquiries.size(), refusal)));
+} else if (!isEarly(feature, again, inquiries.size(), onReplies)) {
             ReplyWay<List<Reply>> way = way(inquiries.size(), onReplies);
             way.attempt(() -> questions.askAll(feature, inquiries, freshness, way));
         }
@@ -254,7 +257,16 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
-        Runnable again = () -> run(feature, plan, onReply);
+        if (mayBeEmpty(feature)) {
+empty.serve(feature, (run, way) -> run.run(Read.good(plan), way), () -> run(feature, plan, onReply), onReply);
+} else {
+runInGroup(feature, plan, onReply);
+}
+}
+
+/** Like {@link #run}, and creates the group even if the plan only reads. */
+public <S> void runInGroup(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
+Runnable again = () -> runInGroup(feature, plan, onReply);
         if (!isEarly(feature, again, onReply)) {
             submissions().run(feature, plan, onReply);
         }
@@ -298,7 +310,9 @@ public final class NodeService implements Service, RunService {
     public <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Consumer<Reply> onReply) {
         if (!open) {
             onReply.accept(NodeReplies.starting());
-        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
+        } else if (mayBeEmpty(feature)) {
+empty.serve(feature, (run, way) -> run.run(Read.good(inquiry), way), () -> ask(feature, inquiry, onReply), onReply);
+} else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
         }
@@ -320,7 +334,9 @@ public final class NodeService implements Service, RunService {
         return relays;
     }
 
-    private boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+    private boolean mayBeEmpty(Feature<?> feature) { return open && !groups.home(feature).isThere(); }
+
+boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
         if (groups.home(feature).isThere()) {
             return false;
         }

@@ -165,10 +165,7 @@ final class PlanRun<S> {
     }
 
     private void answered(List<Reply> replies, Plan.Pending<S, Answer> step) {
-        Reply decisive = replies.stream()
-                .filter(reply -> !reply.isAccepted())
-                .findFirst()
-                .orElse(replies.get(0));
+        Reply decisive = decisive(replies);
         if (NodeReplies.ELSEWHERE.equals(decisive.answer())) {
             // The request starts again on another node, unless it has changed something.
             onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : decisive);
@@ -177,4 +174,7 @@ final class PlanRun<S> {
         replies.forEach(reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));
         resume(step, decisive.answer());
     }
+
+/** The first refusal, or else the first success. */
+static Reply decisive(List<Reply> replies) { return replies.stream().filter(reply -> !reply.isAccepted()).findFirst().orElse(replies.get(0)); }
 }

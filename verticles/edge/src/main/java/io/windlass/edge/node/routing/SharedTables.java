@@ -80,4 +80,7 @@ final class SharedTables {
                 .map(versions -> versions.get(partition))
                 .filter(table -> table instanceof Record);
     }
+
+/** Provides the table of a group without events, until a partition publishes one. */
+void initial(SharedTable table) { newest.putIfAbsent(table.getClass(), table); }
 }
