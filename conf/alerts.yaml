@@ -87,15 +87,16 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "The log of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
+          summary: "A file of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
           description: "No other node could repair it. windlass replay --verify names the file: restore it from a backup."
 
-      - alert: WindlassSamplesDamaged
-        expr: windlass_samples_damaged_blocks > 0
-        labels: {severity: ticket}
+      - alert: WindlassFilesDamaged
+        expr: windlass_damaged_files > 0
+        for: 15m
+        labels: {severity: page}
         annotations:
-          summary: "A block of samples on {{ $labels.instance }} is damaged"
-          description: "The other samples are served. The log names the file: check the disk, then delete the files *.damaged."
+          summary: "Samples, locations or other files on {{ $labels.instance }} are damaged"
+          description: "No other node could repair them. windlass replay --verify names the files."
 
       - alert: WindlassReplicaBehind
         expr: windlass_replica_lag_seconds > 10
@@ -189,6 +190,16 @@ groups:
         annotations:
           summary: "The newest backup is {{ $value | humanizeDuration }} old"
           description: "The log of the node that leads partition 1 says why. windlass backup --list shows what there is."
+
+      - alert: WindlassBackupMissing
+        expr: >-
+          time() - max by (job) (windlass_backup_command_timestamp_seconds) > 86400
+          and max by (job) (windlass_backup_interval_seconds) == 0
+        for: 12h
+        labels: {severity: ticket}
+        annotations:
+          summary: "No backup is scheduled, and none was made in the last day"
+          description: "Set backup.to, or run windlass backup daily."
 
       - alert: WindlassBackupFails
         expr: max by (job) (windlass_backup_failing) > 0

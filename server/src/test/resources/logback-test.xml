@@ -8,7 +8,8 @@
   <!-- The simulator lets it fail thousands of times. -->
   <logger name="io.microraft" level="OFF"/>
   <logger name="io.windlass.kernel.raft" level="ERROR"/>
-  <logger name="io.windlass.kernel.partition.upkeep.SegmentCare" level="OFF"/>
+  <logger name="io.windlass.kernel.partition.upkeep.FileCare" level="OFF"/>
+  <logger name="io.windlass.kernel.scrub.Scrub" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

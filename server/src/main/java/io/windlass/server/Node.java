@@ -1,6 +1,5 @@
 package io.windlass.server;
 
-import io.windlass.server.partitions.ClusterGroups;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -22,7 +21,9 @@ import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.files.NodeScrub;
 import io.windlass.server.meters.ProcessMeters;
+import io.windlass.server.partitions.ClusterGroups;
 import io.windlass.server.partitions.DataGuard;
 import io.windlass.server.partitions.Leaders;
 import io.windlass.server.partitions.NodePartitions;
@@ -37,6 +38,7 @@ import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -61,6 +63,8 @@ final class Node {
     private final NodeMetrics metrics;
     private final NodeAccess access;
     private final NodeStorage storage;
+    private final GroupCounts counts;
+    private final NodeScrub scrub;
 
     /** The address of HTTP once it listens. */
     private volatile String address = "";
@@ -75,6 +79,7 @@ final class Node {
     Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
         this.config = config;
         this.disk = disk;
+        this.counts = new GroupCounts(disk);
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
@@ -107,6 +112,22 @@ final class Node {
         out.open(metrics.outside());
         engines.announce(service, features, metrics.outside());
         this.ports = ports();
+        this.scrub = scrub();
+    }
+
+    private NodeScrub scrub() {
+        return new NodeScrub(
+                disk,
+                config.groups().scrubNanos(),
+                Map.of(
+                        "metrics",
+                        metrics::repair,
+                        "trails",
+                        live::repair,
+                        "groups",
+                        file -> counts.repair(),
+                        "journal",
+                        file -> partitions.renewJournals()));
     }
 
     private void join(PeerNetwork others) {
@@ -125,7 +146,7 @@ final class Node {
 
     private NodePartitions partitions(Consumer<String> onDiskFailure) {
         return new NodePartitions(
-                new GroupCounts(disk),
+                counts,
                 new Replicas(
                         config,
                         vertx,
@@ -169,6 +190,7 @@ final class Node {
                         .onSuccess(done -> service.open())
                         .compose(done -> partitions.deployOthers())
                         .onSuccess(done -> metrics.start(port))
+                        .onSuccess(done -> scrub.start(vertx, registry))
                         .map(done -> port));
     }
 
@@ -232,6 +254,7 @@ final class Node {
         machine.directory().stop();
         engines.stop();
         storage.stop();
+        scrub.stop();
         return peers.map(others -> partitions.handOver())
                 .orElse(Future.succeededFuture())
                 .compose(done -> ports.undeploy())

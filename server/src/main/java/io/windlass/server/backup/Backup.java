@@ -118,6 +118,9 @@ public final class Backup extends Subcommand {
             String rest = isRepository ? "the next one uses what was written" : "nothing is left of it";
             throw new IOException("the backup has failed, " + rest + ": " + words(e), e);
         }
+        if (files.isInUse() && !new BackupStamp(files.root()).touch()) {
+            terminal().err().println("the node's metrics miss this backup: " + files.root() + " cannot be written");
+        }
         print(summary(made, (System.nanoTime() - started) / 1e9));
         if (keep.isPresent()) {
             Repository repository = new Repository(stores.at(place));
@@ -209,7 +212,7 @@ public final class Backup extends Subcommand {
 
     private void verify(String place, ObjectStores stores) throws IOException {
         if (id.isEmpty() && !Repository.isAt(place)) {
-            BackupManifest manifest = new BackupCheck(Path.of(place), bar()).run();
+            BackupManifest manifest = new BackupCheck(Path.of(place), bar()).runWithContent();
             print(new JsonObject().put("whole", true).mergeIn(contents(manifest)));
             return;
         }

@@ -1,15 +1,20 @@
 package io.windlass.server.backup;
 
 import io.windlass.edge.disk.FileSum;
+import io.windlass.edge.disk.FileView;
 import io.windlass.edge.disk.NewDirectory.Written;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileKind;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.files.DataFiles;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,6 +28,23 @@ import java.util.stream.Stream;
  */
 record BackupCheck(Path directory, ProgressBar bar) {
     private static final int BLOCK_BYTES = 1 << 20;
+
+    /** The damage that a file had when it was copied: earlier versions checked only the files of partitions then. */
+    static Optional<String> copiedDamage(ReadableDisk backup, String path) throws IOException {
+        return DataFiles.isOfPartition(path) ? Optional.empty() : FileKind.damage(DataFiles.KINDS, backup, path);
+    }
+
+    /** Like {@link #run}, and also refuses a faithful copy of damage, which can still be restored. */
+    BackupManifest runWithContent() throws IOException {
+        BackupManifest manifest = run();
+        for (Written file : manifest.files()) {
+            Optional<String> damage = copiedDamage(new FileView(directory), file.path());
+            if (damage.isPresent()) {
+                throw notWhole(damage.get());
+            }
+        }
+        return manifest;
+    }
 
     /** Verifies the backup and returns its manifest. */
     BackupManifest run() throws IOException {

@@ -5,8 +5,8 @@ import io.windlass.edge.disk.NewDirectory.Written;
 import io.windlass.kernel.backup.BackupProgress;
 import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.backup.EarlierCopy;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.partitions.Restore;
@@ -63,7 +63,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
             source.copySamples(target);
             return new DirectoryCopy(source, target, progress, source.holders(), earlier)
                     .copy(source.holders().logs());
-        } catch (DamagedLogException e) {
+        } catch (CorruptFileException e) {
             throw new VerbFailure(ExitCode.UNSOUND, e.getMessage());
         }
     }

@@ -10,11 +10,13 @@ import io.windlass.edge.store.StoredView;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileKind;
 import io.windlass.metrics.SampleCopy;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
+import io.windlass.server.files.DataFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -81,13 +83,18 @@ final class BackupSource implements ReadableDisk {
 
     /** Copies the location histories; those of a placed partition come from a node that has it. */
     void copyLocations(CopyTarget target) throws IOException {
-        TrailCopy.copy(local, TrailStore.DIRECTORY, target);
+        copyLocations(local, TrailStore.DIRECTORY, target);
         for (int partition : partitions(this)) {
             if (GroupKind.having(partition) == GroupKind.LIVE) {
                 String directory = TrailCopy.directory(partition);
-                TrailCopy.copy(whole(holders.of(partition), directory, TrailCopy.PARTIAL), directory, target);
+                copyLocations(whole(holders.of(partition), directory, TrailCopy.PARTIAL), directory, target);
             }
         }
+    }
+
+    private static void copyLocations(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
+        TrailCopy.copy(disk, directory, target);
+        FileKind.requireSound(List.of(DataFiles.LOSS_MARK), disk, directory);
     }
 
     /** A holder, or another node if that is still fetching the files of a directory. */
@@ -111,6 +118,7 @@ final class BackupSource implements ReadableDisk {
                 ? remote.directories(SampleCopy.DIRECTORY)
                 : files.directories(SampleCopy.DIRECTORY)) {
             SampleCopy.copy(holder, tenant, target);
+            FileKind.requireSound(List.of(DataFiles.LOSS_MARK), holder, SampleCopy.DIRECTORY + "/" + tenant);
         }
     }
 
@@ -121,6 +129,9 @@ final class BackupSource implements ReadableDisk {
 
     @Override
     public Optional<byte[]> read(String path) throws IOException {
+        if (path.equals(GroupCounts.COPY)) {
+            return Optional.empty();
+        }
         return path.equals(GroupCounts.FILE)
                 ? Optional.of(groups)
                 : diskOf(path).read(path);
@@ -149,9 +160,9 @@ final class BackupSource implements ReadableDisk {
 
     /** Another node may have founded a group that this one has not heard of. */
     private void readGroups() throws IOException {
-        StringBuilder all = new StringBuilder(groupsOf(local));
+        StringBuilder all = new StringBuilder(GroupCounts.text(local));
         for (RemoteDisk other : others) {
-            for (String line : groupsOf(other)
+            for (String line : GroupCounts.text(other)
                     .lines()
                     .filter(one -> one.matches("\\w+=.*"))
                     .toList()) {
@@ -162,9 +173,5 @@ final class BackupSource implements ReadableDisk {
             }
         }
         groups = all.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String groupsOf(ReadableDisk disk) throws IOException {
-        return new String(disk.read(GroupCounts.FILE).orElse(new byte[0]), StandardCharsets.UTF_8);
     }
 }

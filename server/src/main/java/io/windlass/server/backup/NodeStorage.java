@@ -69,6 +69,7 @@ public final class NodeStorage {
 
     public void register(MeterRegistry registry) {
         schedule.register(registry);
+        new BackupStamp(files.root()).register(registry);
         mover.register(registry);
     }
 

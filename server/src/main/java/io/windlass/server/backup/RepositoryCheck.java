@@ -15,6 +15,7 @@ import java.util.UUID;
 final class RepositoryCheck {
     private final ProgressBar bar;
     private final Set<UUID> sound = new HashSet<>();
+    private final Set<List<StoredChunk>> soundFiles = new HashSet<>();
 
     RepositoryCheck(ProgressBar bar) {
         this.bar = bar;
@@ -37,6 +38,13 @@ final class RepositoryCheck {
                 }
                 done += chunk.bytes();
                 bar.show("verify " + backup.id(), done, all);
+            }
+            List<StoredChunk> content = backup.chunks().get(file.path());
+            if (found.isEmpty() && !soundFiles.contains(content)) {
+                BackupCheck.copiedDamage(backup, file.path())
+                        .ifPresentOrElse(
+                                damage -> found.add("backup " + backup.id() + " is damaged: " + damage),
+                                () -> soundFiles.add(content));
             }
         }
         return found;

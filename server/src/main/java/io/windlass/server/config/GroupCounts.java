@@ -1,13 +1,20 @@
 package io.windlass.server.config;
 
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.LittleEndian;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.CorruptFileException;
+import io.windlass.kernel.scrub.FileCheck;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The number of partitions of each group, stored in the data directory at first start, because
@@ -17,11 +24,16 @@ public final class GroupCounts {
     /** The name of the file in a data directory. */
     public static final String FILE = "groups";
 
+    /** A copy with a CRC32C, written second. Earlier versions append to the file alone. */
+    public static final String COPY = "groups.copy";
+
     /** The first line of a new file: a comment, so that earlier versions still read the file. */
     private static final String RETENTION = "# retention by default\n";
 
     /** The second line of a new file, which the first two releases did not write. */
     private static final String OWNER = "# tenant 0 owns the node\n";
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupCounts.class);
 
     private final Disk disk;
 
@@ -78,14 +90,44 @@ public final class GroupCounts {
     }
 
     /** Permanently stores a new group's partition count, and returns the group's name. */
-    public String found(PartitionGroup group) throws IOException {
+    public synchronized String found(PartitionGroup group) throws IOException {
         if (!isFounded(group)) {
             String before = text(disk);
             String after =
                     (before.isEmpty() ? RETENTION + OWNER : before) + group.name() + "=" + group.partitions() + "\n";
             disk.replace(FILE, after.getBytes(StandardCharsets.UTF_8));
         }
+        try {
+            repair();
+        } catch (IOException full) {
+            LOG.warn("{} could not be written: {}", COPY, full.toString());
+        }
         return group.name();
+    }
+
+    /** Writes the file or its copy again from the other, if they differ. */
+    public synchronized void repair() throws IOException {
+        String text = text(disk);
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (!original(disk).equals(text)) {
+            disk.replace(FILE, bytes);
+        }
+        if (!copy(disk).equals(text)) {
+            disk.replace(
+                    COPY,
+                    new Sink(bytes.length)
+                            .raw(bytes)
+                            .u32(Hashes.crc32c(bytes, 0, bytes.length))
+                            .toBytes());
+        }
+    }
+
+    /** Compares the file with its copy. */
+    public static FileCheck check(ReadableDisk disk, String path) throws IOException {
+        if (!text(disk).equals(original(disk))) {
+            throw new CorruptFileException(path, 0, "the content differs from " + COPY);
+        }
+        return FileCheck.DONE;
     }
 
     private static Properties kept(ReadableDisk disk) throws IOException {
@@ -94,7 +136,21 @@ public final class GroupCounts {
         return kept;
     }
 
-    private static String text(ReadableDisk disk) throws IOException {
+    /** The content of the file; that of the copy if the file is damaged. */
+    public static String text(ReadableDisk disk) throws IOException {
+        String copy = copy(disk);
+        String original = original(disk);
+        return original.startsWith(copy) ? original : copy;
+    }
+
+    private static String copy(ReadableDisk disk) throws IOException {
+        byte[] bytes = disk.read(COPY).orElse(new byte[0]);
+        int checked = bytes.length - Integer.BYTES;
+        boolean isSound = checked > 0 && LittleEndian.u32(bytes, checked) == Hashes.crc32c(bytes, 0, checked);
+        return isSound ? new String(bytes, 0, checked, StandardCharsets.UTF_8) : "";
+    }
+
+    private static String original(ReadableDisk disk) throws IOException {
         return disk.read(FILE)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .orElse("");

@@ -68,6 +68,11 @@ public record Groups(
         return group;
     }
 
+    /** The time between two scrubs of a file. */
+    public long scrubNanos() {
+        return retention.scrubNanos();
+    }
+
     /** The group of money, which every node has. */
     PartitionGroup money() {
         return of(GroupKind.MONEY);

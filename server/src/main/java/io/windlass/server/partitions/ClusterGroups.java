@@ -1,42 +1,55 @@
 package io.windlass.server.partitions;
 
-import io.windlass.edge.cluster.PeerNetwork;
-import io.windlass.edge.cluster.PeerLink;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.files.PeerFiles;
+import io.windlass.edge.node.routing.GroupFounder;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.Groups;
+import io.windlass.server.config.PartitionGroup;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import io.windlass.edge.files.PeerFiles;
-import io.windlass.server.config.GroupCounts;
-import io.vertx.core.Future;
-import java.nio.charset.StandardCharsets;
-import io.windlass.edge.node.routing.GroupFounder;
-import io.windlass.server.config.PartitionGroup;
 import java.util.concurrent.atomic.AtomicInteger;
-import io.windlass.server.config.Groups;
+
 /** Knows which groups exist in the cluster. A node may not have heard of one yet, so it asks a majority. Any thread. */
-public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<PeerNetwork> peers) implements GroupFounder {
-private static final int FILE_BYTES_MAX = 1_024;
+public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<PeerNetwork> peers)
+        implements GroupFounder {
+    private static final int FILE_BYTES_MAX = 1_024;
 
-@Override public void found(String group) { partitions.foundMissing(group); }
+    @Override
+    public void found(String group) {
+        partitions.foundMissing(group);
+    }
 
-@Override public Future<List<Integer>> unfounded(String name) {
-Optional<PartitionGroup> group = groups.named(name);
-if (group.isEmpty()) { return Future.succeededFuture(List.of()); }
-return partitions.has(group.get())
-.compose(isHere -> isHere || peers.isEmpty() ? Future.succeededFuture(isHere) : isElsewhere(name))
-.map(exists -> exists ? List.of() : List.copyOf(group.get().numbers()));
-}
+    @Override
+    public Future<List<Integer>> unfounded(String name) {
+        Optional<PartitionGroup> group = groups.named(name);
+        if (group.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        return partitions
+                .has(group.get())
+                .compose(isHere -> isHere || peers.isEmpty() ? Future.succeededFuture(isHere) : isElsewhere(name))
+                .map(exists -> exists ? List.of() : List.copyOf(group.get().numbers()));
+    }
 
-private Future<Boolean> isElsewhere(String group) {
-List<String> others = List.copyOf(peers.orElseThrow().others());
-AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
-Promise<Boolean> exists = Promise.promise();
-List<Future<byte[]>> answers = others.stream()
-.map(node -> PeerFiles.read(peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, FILE_BYTES_MAX).onSuccess(file -> {
-boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
-if (isListed || denialsLeft.decrementAndGet() == 0) { exists.tryComplete(isListed); }
-})).toList();
-Future.join(answers).onComplete(all -> exists.tryComplete(false), exists::tryFail);
-return exists.future();
-}
+    private Future<Boolean> isElsewhere(String group) {
+        List<String> others = List.copyOf(peers.orElseThrow().others());
+        AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
+        Promise<Boolean> exists = Promise.promise();
+        List<Future<byte[]>> answers = others.stream()
+                .map(node -> PeerFiles.read(peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, FILE_BYTES_MAX)
+                        .onSuccess(file -> {
+                            boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
+                            if (isListed || denialsLeft.decrementAndGet() == 0) {
+                                exists.tryComplete(isListed);
+                            }
+                        }))
+                .toList();
+        Future.join(answers).onComplete(all -> exists.tryComplete(false), exists::tryFail);
+        return exists.future();
+    }
 }

@@ -113,12 +113,12 @@ public final class NodePartitions {
     }
 
     /** Whether this node knows that a group exists, or is being created. Any thread. */
-Future<Boolean> has(PartitionGroup group) {
-boolean isKnown = founded.containsKey(group) || isPlaced(group);
-return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> counts.isFounded(group), false);
-}
+    Future<Boolean> has(PartitionGroup group) {
+        boolean isKnown = founded.containsKey(group) || isPlaced(group);
+        return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> counts.isFounded(group), false);
+    }
 
-/** Founds a group that a request asks for, by its name, unless that has begun. Any thread. */
+    /** Founds a group that a request asks for, by its name, unless that has begun. Any thread. */
     public void foundMissing(String group) {
         config.groups().named(group).ifPresent(this::foundOnce);
     }
@@ -252,6 +252,11 @@ return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> co
                     .filter(feature -> feature.group().equals(group.name()))
                     .forEach(feature -> service.align(feature, areAlike -> {}));
         }
+    }
+
+    /** Makes the present content of the journals dispensable. Any thread. */
+    public void renewJournals() {
+        context.runOnContext(nothing -> threads.renewJournals());
     }
 
     /** The groups that this node has, in order. Any thread. */

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 final class ReplayOptions {
     private static final Instant NEVER = Instant.ofEpochSecond(Long.MAX_VALUE / 1_000_000_000);
 
-    @Option(names = "--verify", description = "only checks the checksums of the full log files, and names any damage")
+    @Option(names = "--verify", description = "only checks the checksums of all files, and names any damage")
     boolean verify;
 
     @Option(names = "--diff", description = "decides each logged command again, and lists other outcomes")

@@ -64,7 +64,9 @@ public final class ReplayVerb extends Subcommand {
                     "the logs lack writes that the journal has, as after a power failure: start the node once");
         }
         if (options.verify) {
-            verify(partitions.keySet());
+            if (!new DirectoryCheck(new FileView(directory), disk, bar, this::print).run(partitions.keySet())) {
+                throw new IOException("files are damaged, see above");
+            }
             return;
         }
         List<Feature<?>> money = partitions.get(partitions.firstKey());
@@ -89,16 +91,6 @@ public final class ReplayVerb extends Subcommand {
         }
         if (isDifferent) {
             throw new VerbFailure(ExitCode.UNSOUND, "what is replayed differs, see above");
-        }
-    }
-
-    private void verify(Iterable<Integer> partitions) throws IOException {
-        boolean isSound = true;
-        for (int partition : partitions) {
-            isSound &= new LogCheck(disk, PartitionFiles.log(partition), bar, this::print).run();
-        }
-        if (!isSound) {
-            throw new IOException("the log is damaged, see above");
         }
     }
 

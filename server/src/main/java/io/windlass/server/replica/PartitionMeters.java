@@ -31,8 +31,8 @@ public final class PartitionMeters {
     private final Map<String, Counter> businessEvents = new HashMap<>();
     private final Map<String, AtomicLong> rows = new HashMap<>();
     private volatile long firstSequence = 1;
-    private volatile int damagedSegments;
-    private volatile int damagedKeptFiles;
+    private volatile int damagedFiles;
+
     private final MeterRegistry registry;
     private final String number;
     private final Timer commits;
@@ -102,8 +102,8 @@ public final class PartitionMeters {
         gauge("windlass_log_first_position", () -> firstSequence)
                 .description("Sequence of the oldest event that retention has kept in the log")
                 .register(registry);
-        gauge("windlass_log_damaged_segments", () -> damagedSegments + damagedKeptFiles)
-                .description("Sealed segments with damage that could not be repaired")
+        gauge("windlass_log_damaged_segments", () -> damagedFiles)
+                .description("Files of a replica with damage that could not be repaired")
                 .register(registry);
         gauge("windlass_table_bytes", () -> tableBytes)
                 .description("Memory used by the tables")
@@ -160,12 +160,8 @@ public final class PartitionMeters {
         freedBytes.increment((double) freed);
     }
 
-    void damagedSegments(int count) {
-        damagedSegments = count;
-    }
-
-    void damagedKeptFiles(int count) {
-        damagedKeptFiles = count;
+    void damagedFiles(int count) {
+        damagedFiles = count;
     }
 
     /** A snapshot was made. */

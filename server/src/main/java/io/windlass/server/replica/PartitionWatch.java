@@ -170,13 +170,8 @@ public final class PartitionWatch extends FileNews {
     }
 
     @Override
-    public void segmentsChecked(int damaged) {
-        meters.damagedSegments(damaged);
-    }
-
-    @Override
-    public void keptChecked(int damaged) {
-        meters.damagedKeptFiles(damaged);
+    public void filesChecked(int damaged) {
+        meters.damagedFiles(damaged);
     }
 
     /** To be called once a second: logs if the partition has had no leader for long. */

@@ -50,4 +50,8 @@ public final class ReplicaThreads {
         vertx.deployVerticle(thread);
         return thread;
     }
+
+    public void renewJournals() {
+        raft.values().forEach(RaftVerticle::renewJournal);
+    }
 }

@@ -73,6 +73,11 @@ public final class LiveLocations {
         return trails.map(store -> store.isWhole(partition)).orElse(true);
     }
 
+    /** See {@link PlacedTrails#repair}. */
+    public void repair(Path file) {
+        trails.ifPresent(store -> store.repair(file));
+    }
+
     /** Registers the meters in {@code registry}. */
     public void register(MeterRegistry registry) {
         LiveMeters.register(registry);

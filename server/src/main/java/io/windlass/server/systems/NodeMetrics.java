@@ -20,6 +20,7 @@ import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.NodePartitions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +113,13 @@ public final class NodeMetrics {
     public boolean isWhole(int partition) {
         return partition != config.groups().of(GroupKind.METRICS).first()
                 || parts.map(on -> on.metrics().hasAllSamples()).orElse(true);
+    }
+
+    /** See {@link Metrics#repair}. */
+    public void repair(Path file) throws IOException {
+        if (parts.isPresent()) {
+            parts.get().metrics().repair(file);
+        }
     }
 
     /** See {@link Metrics#shortage}. */

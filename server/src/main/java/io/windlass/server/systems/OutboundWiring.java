@@ -1,6 +1,5 @@
 package io.windlass.server.systems;
 
-import io.windlass.kernel.endpoint.Plan;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.outbound.EffectRuns;
@@ -11,6 +10,7 @@ import io.windlass.edge.node.outbound.OutsideCalls;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.AlertsFeature;
@@ -43,8 +43,11 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     /** The same log, as the retention of samples needs it. */
     SharedRetention.Log retentionLog() {
         AlertsFeature alerts = Features.find(features, AlertsFeature.class);
-Context context = vertx.getOrCreateContext();
-return new SharedRetention.Log(alertEntries(), () -> service.knows(alerts),
-() -> context.runOnContext(nothing -> service.runInGroup(alerts, count -> Plan.done(Plan.OK), reply -> {})));
+        Context context = vertx.getOrCreateContext();
+        return new SharedRetention.Log(
+                alertEntries(),
+                () -> service.knows(alerts),
+                () -> context.runOnContext(
+                        nothing -> service.runInGroup(alerts, count -> Plan.done(Plan.OK), reply -> {})));
     }
 }

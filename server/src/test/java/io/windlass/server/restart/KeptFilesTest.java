@@ -85,7 +85,7 @@ class KeptFilesTest {
         begin(0, TwoTopics.SCRUBS);
         TwoTopics.deleteClicks(machine);
         TwoTopics.rest(machine.time());
-        assertFalse(machine.note("kept damaged 1").isPresent(), "retention looked like damage");
+        assertFalse(machine.note("damaged 1").isPresent(), "retention looked like damage");
         for (String path : TwoTopics.kept(disk)) {
             disk.flip(path, 200, 1);
             assertReportedUntilPutBack(path);
@@ -99,10 +99,10 @@ class KeptFilesTest {
 
     private void assertReportedUntilPutBack(String path) {
         machine.notes().clear();
-        machine.time().until(() -> machine.note("kept damaged 1").isPresent());
+        machine.time().until(() -> machine.note("damaged 1").isPresent());
         disk.repair(path);
         machine.notes().clear();
-        machine.time().until(() -> machine.note("kept damaged 0").isPresent());
+        machine.time().until(() -> machine.note("damaged 0").isPresent());
     }
 
     private void begin(int steps, Limits.State state) {

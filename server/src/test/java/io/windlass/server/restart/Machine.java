@@ -233,13 +233,8 @@ public final class Machine implements PartitionObserver {
     }
 
     @Override
-    public void segmentsChecked(int damaged) {
+    public void filesChecked(int damaged) {
         notes.add("damaged " + damaged);
-    }
-
-    @Override
-    public void keptChecked(int damaged) {
-        notes.add("kept damaged " + damaged);
     }
 
     @Override

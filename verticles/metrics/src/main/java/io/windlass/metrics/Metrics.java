@@ -37,6 +37,7 @@ import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.metrics.tsdb.StoreRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -152,6 +153,12 @@ public final class Metrics {
                 .or(() -> room.memoryRefusal().map(why -> new Shortage(Shortage.MEMORY, why)));
     }
 
+    /** Repairs a file of {@link SampleCopy#KINDS}. Blocks. */
+    public void repair(Path file) throws IOException {
+        stores.of(Integer.parseUnsignedInt(file.getParent().getFileName().toString()))
+                .repair(file.getFileName().toString());
+    }
+
     /** Registers the meters of the store. */
     public void register(MeterRegistry registry) {
         new SampleMeters(registry, stores).register(write, onward.forwarding(), holding);
@@ -207,7 +214,9 @@ public final class Metrics {
 
     /** Creating the group needs all nodes; a later change of the retention needs only most. */
     private void foundGroup(SampleBatch added) {
-        if (!added.isOwn()) { retention.found(forwarder::reachesAll); }
+        if (!added.isOwn()) {
+            retention.found(forwarder::reachesAll);
+        }
     }
 
     /** Flushes and closes the files. */

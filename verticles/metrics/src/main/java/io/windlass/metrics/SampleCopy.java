@@ -3,13 +3,18 @@ package io.windlass.metrics;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileKind;
+import io.windlass.kernel.scrub.FileKind.Repair;
 import io.windlass.metrics.remote.SampleHolding;
+import io.windlass.metrics.tsdb.block.BlockCheck;
+import io.windlass.metrics.tsdb.block.RecordFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Copies the store of one tenant while it is in use: samples, series and retention. All files are
@@ -21,6 +26,19 @@ public final class SampleCopy {
 
     /** The file in it that says that the node lacks samples of others. */
     public static final String PARTIAL = SampleHolding.PARTIAL;
+
+    /** The kinds of the files of all stores. */
+    public static final List<FileKind> KINDS = List.of(
+            new FileKind("sample log", "metrics/[0-9]+/[0-9]+[.]head", RecordFile::check, Repair.REWRITE),
+            new FileKind("retention", "metrics/[0-9]+/(retention|usual)", RecordFile::check, Repair.REWRITE),
+            new FileKind("series", "metrics/[0-9]+/series", RecordFile::check, Repair.SALVAGE),
+            new FileKind(
+                    "sample block",
+                    "metrics/[0-9]+/[0-9]+-[0-9]+-[0-9]+[.][a-z0-9]+",
+                    BlockCheck::open,
+                    Repair.SALVAGE),
+            // It has a checksum, and is written every minute.
+            FileKind.unchecked("catch-up times", "metrics/fetched"));
 
     private static final int ATTEMPTS = 10;
     private static final int BLOCK_BYTES = 1 << 20;
@@ -40,6 +58,7 @@ public final class SampleCopy {
                     ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
                     for (Map.Entry<String, DiskReader> file : open.entrySet()) {
                         target.appendAll(file.getKey(), file.getValue(), block);
+                        check(file.getKey(), file.getValue());
                     }
                     return;
                 }
@@ -71,5 +90,30 @@ public final class SampleCopy {
         return disk.list(directory).stream()
                 .filter(name -> name.matches("series|retention|usual|[0-9-]+\\.[a-z0-9]+"))
                 .toList();
+    }
+
+    /** Checks the very file that was copied, which the node may have replaced since. */
+    private static void check(String path, DiskReader file) throws IOException {
+        Optional<FileKind> kind = FileKind.of(KINDS, path);
+        if (kind.isPresent()) {
+            kind.get().check().open(new OneFile(file), path).finish();
+        }
+    }
+
+    private record OneFile(DiskReader file) implements ReadableDisk {
+        @Override
+        public List<String> list(String directory) {
+            return List.of();
+        }
+
+        @Override
+        public Optional<byte[]> read(String path) {
+            return Optional.empty();
+        }
+
+        @Override
+        public DiskReader reader(String path) {
+            return file;
+        }
     }
 }

@@ -34,6 +34,7 @@ class BackupRefusedIT {
             BackupProcess.copy(data, data.resolve("backup")).refused(2, "is inside of the data");
             aFullDisk(data, target);
             BackupProcess.copy(data, target).done();
+            Files.deleteIfExists(data.resolve("groups.copy"));
             Files.writeString(data.resolve("groups"), "money=1\nlater=4\n");
             BackupProcess.copy(data, place.resolve("later")).refused(3, "[later, money]");
             Files.writeString(data.resolve("groups"), "money=1\n");

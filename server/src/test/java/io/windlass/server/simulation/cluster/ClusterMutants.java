@@ -148,9 +148,9 @@ final class ClusterMutants {
                     "older, newer"),
             planted(
                     "nobody scrubs sealed segments",
-                    KERNEL + "partition/upkeep/SegmentCare.java",
-                    "if (scrubs || damaged.contains(current)) {",
-                    "if (damaged.contains(current)) {"),
+                    KERNEL + "scrub/Scrub.java",
+                    "isDue || damaged.contains(path)",
+                    "damaged.contains(path)"),
             planted(
                     "a restart forgets the term",
                     RAFT + "RestoredReplica.java",

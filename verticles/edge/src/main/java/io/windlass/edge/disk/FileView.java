@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,5 +64,27 @@ public record FileView(Path root) implements ReadableDisk {
     /** Whether a process holds the directory lock. */
     public boolean isInUse() throws IOException {
         return DirectoryLock.isHeld(root);
+    }
+
+    /** Opens any file for reading. */
+    public static DiskReader open(Path file) throws IOException {
+        return ReadingFile.open(file);
+    }
+
+    /** The paths of all files below a directory, without the disk's own. */
+    public List<String> walk(String directory) throws IOException {
+        String prefix = directory.isEmpty() ? "" : directory + "/";
+        List<String> paths = new ArrayList<>();
+        try {
+            list(directory).stream().filter(DiskPath::isName).forEach(name -> paths.add(prefix + name));
+            for (String name : directories(directory)) {
+                if (DiskPath.isName(name)) {
+                    paths.addAll(walk(prefix + name));
+                }
+            }
+        } catch (NoSuchFileException deletedMeanwhile) {
+            return List.of();
+        }
+        return paths;
     }
 }

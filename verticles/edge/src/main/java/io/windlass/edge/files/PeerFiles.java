@@ -1,9 +1,7 @@
 package io.windlass.edge.files;
 
-import java.util.Arrays;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.concurrent.ThreadLocalRandom;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.disk.FileView;
@@ -14,11 +12,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -127,15 +127,17 @@ public final class PeerFiles implements FileCalls {
         }
     }
 
-/** Reads the start of a small file of {@code node} without waiting; fails if that gives no answer. */
-public static Future<byte[]> read(PeerCalls calls, String node, String path, int bytesMax) {
-long handle = ThreadLocalRandom.current().nextLong();
-Promise<byte[]> content = Promise.promise();
-calls.call(node, List.of(new FileRequest(FileRequest.READ, path, handle, 0, bytesMax).encode()), answer -> {
-calls.call(node, List.of(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0).encode()), closed -> {});
-answer.filter(bytes -> bytes[0] == FileRequest.DONE).ifPresentOrElse(
-bytes -> content.complete(Arrays.copyOfRange(bytes, 1, bytes.length)), () -> content.fail("node " + node + " has not sent " + path));
-});
-return content.future();
-}
+    /** Reads the start of a small file of {@code node} without waiting; fails if that gives no answer. */
+    public static Future<byte[]> read(PeerCalls calls, String node, String path, int bytesMax) {
+        long handle = ThreadLocalRandom.current().nextLong();
+        Promise<byte[]> content = Promise.promise();
+        calls.call(node, List.of(new FileRequest(FileRequest.READ, path, handle, 0, bytesMax).encode()), answer -> {
+            calls.call(node, List.of(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0).encode()), closed -> {});
+            answer.filter(bytes -> bytes[0] == FileRequest.DONE)
+                    .ifPresentOrElse(
+                            bytes -> content.complete(Arrays.copyOfRange(bytes, 1, bytes.length)),
+                            () -> content.fail("node " + node + " has not sent " + path));
+        });
+        return content.future();
+    }
 }

@@ -4,17 +4,25 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.ports.DiskReader;
+import io.windlass.edge.disk.FileView;
+import io.windlass.edge.disk.LossMarks;
+import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileCheck;
+import io.windlass.kernel.scrub.RecordScan;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -40,13 +48,12 @@ final class DayFile implements Closeable {
     private static final int CRC_BYTES = 4;
     private static final int HEAD_BYTES = 32;
     private static final int STEP_BYTES = 18;
-    private static final int COPY_BYTES = 1 << 20;
 
-    /** Bounds the memory of a copy when the count of a record is damaged. */
-    private static final int RECORD_BYTES_MAX = 1 << 26;
+    /** Bounds the memory of a scan when the count of a record is damaged. */
+    private static final int STEPS_MAX = 1 << 20;
 
-    /** The number of reads after which a record counts as damaged. */
-    private static final int READS = 10;
+    private static final RecordScan.Layout LAYOUT =
+            new RecordScan.Layout(HEADER_BYTES, HEAD_BYTES, CRC_BYTES, STEP_BYTES, STEPS_MAX, 0, CRC_BYTES);
 
     private final FileChannel channel;
     private long end;
@@ -66,47 +73,69 @@ final class DayFile implements Closeable {
         day.end = channel.size();
         if (day.end < HEADER_BYTES) {
             day.end = 0;
-            day.append(new Sink(HEADER_BYTES).u32(MAGIC).u32(VERSION));
-        } else if (new Source(day.read(0, HEADER_BYTES)).u32() != MAGIC) {
-            channel.close();
-            throw new IOException(file + " is not a location history file");
+            day.append(header());
         }
         return day;
     }
 
-    /** Receives the next chunk of a copy. */
-    interface Writer {
-        void write(ByteBuffer bytes) throws IOException;
+    private static Sink header() {
+        return new Sink(HEADER_BYTES).u32(MAGIC).u32(VERSION);
     }
 
-    /**
-     * Copies a file that another process may write to, up to its last complete record. A record
-     * with a wrong checksum is read again, because it may be rewritten at that moment.
-     */
-    static void copy(DiskReader file, Writer writer) throws IOException {
-        long at = 0;
-        long wanted = COPY_BYTES;
-        for (int failures = 0; failures < READS && at + HEADER_BYTES <= file.bytes(); ) {
-            ByteBuffer block = ByteBuffer.allocate((int) Math.min(wanted, file.bytes() - at));
-            int length = file.read(at, block);
-            block.order(ByteOrder.LITTLE_ENDIAN);
-            int whole = at == 0 ? HEADER_BYTES : 0;
-            wanted = COPY_BYTES;
-            while (whole + HEAD_BYTES <= length) {
-                long bytes = HEAD_BYTES + STEP_BYTES * Integer.toUnsignedLong(block.getInt(whole + CRC_BYTES));
-                if (whole + bytes > length) {
-                    wanted = Math.min(RECORD_BYTES_MAX, Math.max(wanted, bytes));
-                    break;
-                }
-                if (!hasValidChecksum(Arrays.copyOfRange(block.array(), whole, whole + (int) bytes))) {
-                    break;
-                }
-                whole += (int) bytes;
+    /** Checks the records. The header says nothing that a reader needs. */
+    static FileCheck check(ReadableDisk disk, String path) throws IOException {
+        return RecordScan.check(disk, path, LAYOUT, (record, at) -> {});
+    }
+
+    /** Copies a file that another process may append to, up to its last complete record. */
+    static void copy(ReadableDisk disk, String path, CopyTarget target) throws IOException {
+        Sink waiting = header();
+        RecordScan.check(disk, path, LAYOUT, (record, at) -> {
+                    if (waiting.length() >= FileCheck.STEP_BYTES) {
+                        target.append(path, ByteBuffer.wrap(waiting.toBytes()));
+                        waiting.clear();
+                    }
+                    waiting.raw(record.array(), record.arrayOffset(), record.arrayOffset() + record.limit());
+                })
+                .finish();
+        target.append(path, ByteBuffer.wrap(waiting.toBytes()));
+    }
+
+    /** Cuts off a torn end, drops damaged records, and returns the offset of each subject's last record. */
+    static Map<Id128, Long> recover(Path file) throws IOException {
+        Map<Id128, Long> last = new HashMap<>();
+        try (DayFile day = open(file)) {
+            RecordScan scan = new RecordScan(FileView.open(file), LAYOUT)
+                    .readAll((record, at) -> last.put(decode(record).thing(), at));
+            if (!scan.isDamaged()) {
+                day.channel.truncate(scan.end());
+                return last;
             }
-            writer.write(block.position(0).limit(whole));
-            at += whole;
-            failures = whole == 0 ? failures + 1 : 0;
         }
+        LossMarks.add(file);
+        last.clear();
+        Path draft = file.resolveSibling(file.getFileName() + ".draft");
+        Files.deleteIfExists(draft);
+        try (DayFile sound = open(draft)) {
+            new RecordScan(FileView.open(file), LAYOUT).readAll((record, at) -> {
+                Entry entry = decode(record);
+                List<Trails.Location> steps = new ArrayList<>();
+                while (entry.steps().remaining() > 0) {
+                    steps.add(step(entry.steps()));
+                }
+                last.put(entry.thing(), sound.add(entry.thing(), last.getOrDefault(entry.thing(), NONE), steps));
+            });
+            sound.channel.force(false);
+        }
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        return last;
+    }
+
+    private static Entry decode(ByteBuffer record) {
+        byte[] bytes = new byte[record.limit() - CRC_BYTES - Integer.BYTES];
+        record.get(CRC_BYTES + Integer.BYTES, bytes);
+        Source source = new Source(bytes);
+        return new Entry(source.u128(), source.u64(), source);
     }
 
     private static boolean hasValidChecksum(byte[] record) {
@@ -180,23 +209,6 @@ final class DayFile implements Closeable {
         }
     }
 
-    /**
-     * Reports each record's offset in order, and truncates the file at the first unreadable record.
-     */
-    void scan(BiConsumer<Id128, Long> reader) throws IOException {
-        long at = HEADER_BYTES;
-        while (at < end) {
-            try {
-                Entry entry = entry(at);
-                reader.accept(entry.thing(), at);
-                at += HEAD_BYTES + entry.steps().remaining();
-            } catch (IOException torn) {
-                channel.truncate(at);
-                end = at;
-            }
-        }
-    }
-
     @Override
     public void close() throws IOException {
         channel.close();
@@ -217,11 +229,7 @@ final class DayFile implements Closeable {
         if (!hasValidChecksum(all)) {
             throw new IOException("the record at " + at + " is damaged");
         }
-        Id128 thing = head.u128();
-        long previous = head.u64();
-        Source steps = new Source(all);
-        steps.position(HEAD_BYTES);
-        return new Entry(thing, previous, steps);
+        return decode(ByteBuffer.wrap(all));
     }
 
     private static Sink withChecksum(Sink sink) {

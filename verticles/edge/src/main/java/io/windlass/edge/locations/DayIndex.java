@@ -1,7 +1,11 @@
 package io.windlass.edge.locations;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
+import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The offset of each subject's last record in a finished day file, as sorted 24-byte entries. */
+/** The offset of each subject's last record in a finished day file, as sorted 24-byte entries and a CRC32C. */
 final class DayIndex {
     private static final int ENTRY_BYTES = 24;
     private static final Comparator<Id128> ORDER =
@@ -30,7 +34,8 @@ final class DayIndex {
         Sink sink = new Sink(Math.max(1, sorted.size() * ENTRY_BYTES));
         sorted.forEach(entry -> sink.u128(entry.getKey()).u64(entry.getValue()));
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        Files.write(draft, sink.toBytes());
+        Files.write(
+                draft, sink.u32(Hashes.crc32c(sink.array(), 0, sink.length())).toBytes());
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
@@ -54,6 +59,13 @@ final class DayIndex {
                 high = order < 0 ? high : middle - 1;
             }
             return DayFile.NONE;
+        }
+    }
+
+    /** Checks an index, unless it is of format 3, which has no checksum. */
+    static FileCheck check(ReadableDisk disk, String path) throws IOException {
+        try (DiskReader file = disk.reader(path)) {
+            return file.bytes() % ENTRY_BYTES == 0 ? FileCheck.DONE : FileCheck.ofTrailer(disk, path);
         }
     }
 }

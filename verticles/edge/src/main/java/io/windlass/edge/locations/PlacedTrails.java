@@ -174,6 +174,11 @@ public final class PlacedTrails implements Trails {
                 .toList());
     }
 
+    /** Begins or continues the repair of a file, whose path is relative to the data directory. */
+    public void repair(Path file) {
+        all().forEach(store -> store.repair(file));
+    }
+
     private List<TrailStore> all() {
         return Stream.concat(Stream.of(common), stores.values().stream().map(PartitionTrails::store))
                 .toList();

@@ -47,6 +47,8 @@ final class TrailCatchUp {
 
     private volatile State state = State.IDLE;
     private long sinceNanos;
+    private long untilNanos = Long.MAX_VALUE;
+    private volatile boolean hasCaughtUp;
     private String source = "";
     private int attempts;
     private long count;
@@ -84,6 +86,25 @@ final class TrailCatchUp {
         sinceNanos = fromNanos;
     }
 
+    /** Fetches the steps of a range of time once more. */
+    synchronized void refetch(long fromNanos, long toNanos) {
+        begin(fromNanos);
+        untilNanos = toNanos;
+        attempts = 0;
+        count = 0;
+        finished.clear();
+    }
+
+    /** Whether no fetch is under way or still to begin. */
+    boolean isResting() {
+        return state == State.DONE;
+    }
+
+    /** Whether a peer had steps for the last fetch, and has sent them all. */
+    synchronized boolean hasFetchedAll() {
+        return count > 0 && finished.contains(source);
+    }
+
     /** Called periodically; asks the next peer if no request is pending or it has timed out. */
     synchronized void turn() {
         calls.expire();
@@ -105,13 +126,14 @@ final class TrailCatchUp {
                 .toList();
     }
 
-    /** Whether it has begun and ended. */
+    /** Whether the first fetch has ended. */
     boolean isDone() {
-        return state == State.DONE;
+        return hasCaughtUp;
     }
 
     private void end() {
         state = State.DONE;
+        hasCaughtUp = true;
         if (count > 0) {
             LOG.info("{} has sent {} locations that arrived while this node was down", source, count);
         }
@@ -139,7 +161,11 @@ final class TrailCatchUp {
     private synchronized void answered(String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
         if (calls.contains(node)) {
             count += message.remaining() / TrailPeers.STEP_BYTES;
-            TrailPeers.read(message, receiver);
+            TrailPeers.read(message, (thing, step) -> {
+                if (step.timeNanos() < untilNanos) {
+                    receiver.accept(thing, step);
+                }
+            });
             calls.end(node, Optional.of(TrailPlace.read(message)));
         }
     }

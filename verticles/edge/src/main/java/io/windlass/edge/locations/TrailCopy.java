@@ -1,14 +1,22 @@
 package io.windlass.edge.locations;
 
 import io.windlass.kernel.ports.CopyTarget;
-import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.CorruptFileException;
+import io.windlass.kernel.scrub.FileKind;
+import io.windlass.kernel.scrub.FileKind.Repair;
 import java.io.IOException;
+import java.util.List;
 
 /** Copies the trail files of a running node. */
 public final class TrailCopy {
     /** The file in a partition's directory that says that its history has not arrived yet. */
     public static final String PARTIAL = PartitionTrails.PARTIAL;
+
+    /** The kinds of the files of location histories. */
+    public static final List<FileKind> KINDS = List.of(
+            new FileKind("locations", "trails/([0-9]+/)?[0-9-]+[.]trail", DayFile::check, Repair.SALVAGE),
+            new FileKind("location index", "trails/([0-9]+/)?[0-9-]+[.]index", DayIndex::check, Repair.DELETE));
 
     private TrailCopy() {}
 
@@ -25,8 +33,12 @@ public final class TrailCopy {
         for (String day : disk.list(directory)) {
             String path = directory + "/" + day;
             if (day.endsWith(TrailFiles.TRAIL)) {
-                try (DiskReader file = disk.reader(path)) {
-                    DayFile.copy(file, bytes -> target.append(path, bytes));
+                try {
+                    DayFile.copy(disk, path, target);
+                } catch (CorruptFileException erasedMeanwhile) {
+                    // A record that is being rewritten has a wrong checksum for a moment.
+                    target.discard(path);
+                    DayFile.copy(disk, path, target);
                 }
             }
         }

@@ -1,6 +1,8 @@
 package io.windlass.edge.locations;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.edge.disk.LossMarks;
+import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
@@ -168,11 +170,45 @@ final class TrailFiles implements Closeable {
 
     /** Rebuilds a day's missing index, for example after a crash. */
     private void index(LocalDate day) throws IOException {
-        Map<Id128, Long> records = new HashMap<>();
-        try (DayFile file = DayFile.open(file(day, TRAIL))) {
-            file.scan(records::put);
+        DayIndex.write(file(day, INDEX), DayFile.recover(file(day, TRAIL)));
+    }
+
+    /** Drops the damaged records of a file, if it is one of these. */
+    void salvage(Path damaged) throws IOException {
+        LocalDate day = dayOf(damaged);
+        if (file(day, TRAIL).endsWith(damaged)) {
+            if (day.equals(today)) {
+                close();
+                open = Optional.empty();
+            }
+            Files.deleteIfExists(file(day, INDEX));
+            index(day);
         }
-        DayIndex.write(file(day, INDEX), records);
+    }
+
+    /** The mark of a day that has lost steps, and the range of their times. */
+    record Loss(Path mark, long fromNanos, long toNanos) {}
+
+    /** One of the losses. Its range begins with the oldest step that is left, since steps may arrive late. */
+    Optional<Loss> loss() throws IOException {
+        Optional<Path> mark = LossMarks.in(directory).stream().findFirst();
+        if (mark.isEmpty()) {
+            return Optional.empty();
+        }
+        LocalDate day = dayOf(mark.get());
+        long[] oldest = {TimeUnit.DAYS.toNanos(day.toEpochDay())};
+        try (DayFile file = DayFile.open(file(day, TRAIL))) {
+            file.follow(
+                    DayFile.NONE,
+                    Integer.MAX_VALUE,
+                    (thing, step) -> oldest[0] = Math.min(oldest[0], step.timeNanos()));
+        }
+        return Optional.of(new Loss(mark.get(), oldest[0], TimeUnit.DAYS.toNanos(day.toEpochDay() + 1)));
+    }
+
+    private static LocalDate dayOf(Path file) {
+        String name = file.getFileName().toString();
+        return LocalDate.parse(name.substring(0, name.indexOf('.')));
     }
 
     private DayFile today(long nowNanos) throws IOException {
@@ -187,9 +223,9 @@ final class TrailFiles implements Closeable {
         }
         Files.createDirectories(directory);
         Files.deleteIfExists(file(now, INDEX));
-        DayFile file = DayFile.open(file(now, TRAIL));
         lastRecords.clear();
-        file.scan(lastRecords::put);
+        lastRecords.putAll(DayFile.recover(file(now, TRAIL)));
+        DayFile file = DayFile.open(file(now, TRAIL));
         today = now;
         open = Optional.of(file);
         return file;
@@ -200,6 +236,7 @@ final class TrailFiles implements Closeable {
         LocalDate first = day(nowNanos).minusDays(days);
         for (LocalDate day : daysFrom(LocalDate.MIN)) {
             if (day.isBefore(first)) {
+                Files.deleteIfExists(file(day, TRAIL + FileKind.LOSS));
                 Files.deleteIfExists(file(day, TRAIL));
                 Files.deleteIfExists(file(day, INDEX));
             }

@@ -8,6 +8,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -51,6 +53,14 @@ public final class TrailStore implements Trails {
     private final List<Long> timers = new ArrayList<>();
     private volatile long waitingMax;
     private boolean hasFailed;
+
+    /** The loss whose steps are being fetched. */
+    private Optional<TrailFiles.Loss> loss = Optional.empty();
+
+    private volatile boolean hasDropped;
+
+    /** A repeated fetch stores its steps twice, so one that has failed waits for this time. */
+    private long refetchAtNanos;
 
     private record Added(Id128 thing, Location step, boolean isOwn) {}
 
@@ -96,6 +106,32 @@ public final class TrailStore implements Trails {
         timers.add(vertx.setPeriodic(WRITE_MILLIS, EXPIRE_MILLIS, timer -> expire()));
     }
 
+    /** Takes the next step in the repair of a damaged file or of its mark, if it is one of this store's. */
+    Future<Void> repair(Path file) {
+        boolean isResting = catchUp.isResting();
+        return run(() -> {
+            if (file.toString().endsWith(TrailFiles.TRAIL)) {
+                files.salvage(file);
+            } else if (isResting && catchUp.isResting()) {
+                refetch();
+            }
+            return null;
+        });
+    }
+
+    private void refetch() throws IOException {
+        if (loss.isPresent() && catchUp.hasFetchedAll() && !hasDropped && !hasFailed) {
+            Files.deleteIfExists(loss.get().mark());
+            refetchAtNanos = 0;
+        }
+        loss = clock.epochNanos() < refetchAtNanos ? Optional.empty() : files.loss();
+        loss.ifPresent(lost -> {
+            hasDropped = false;
+            refetchAtNanos = clock.epochNanos() + TimeUnit.DAYS.toNanos(1);
+            catchUp.refetch(lost.fromNanos(), lost.toNanos());
+        });
+    }
+
     private void expire() {
         run(() -> {
             files.expire(clock.epochNanos());
@@ -119,6 +155,8 @@ public final class TrailStore implements Trails {
         if (isKept) {
             waitingCount.incrementAndGet();
             waiting.add(added);
+        } else {
+            hasDropped = true;
         }
     }
 

@@ -2,6 +2,9 @@ package io.windlass.edge.store;
 
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.ports.StoredFileException;
+import io.windlass.kernel.scrub.CorruptFileException;
+import io.windlass.kernel.scrub.FileCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -29,6 +32,16 @@ public final class StoredView implements ReadableDisk {
     StoredView(ReadableDisk local, Opener opener) {
         this.local = local;
         this.opener = opener;
+    }
+
+    /** Checks the record of a stored file. */
+    public static FileCheck check(ReadableDisk disk, String path) throws IOException {
+        try {
+            StoredFile.read(disk, path);
+        } catch (StoredFileException damaged) {
+            throw new CorruptFileException(path, 0, "a checksum is wrong");
+        }
+        return FileCheck.DONE;
     }
 
     /** A view whose reads wait for the store. */

@@ -1,17 +1,21 @@
 package io.windlass.edge.locations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.disk.NewDirectory;
+import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -90,5 +94,33 @@ class TrailCopyTest {
         return files.read(ANN, 0, 3 * DAY, 10).stream()
                 .map(Trails.Location::timeNanos)
                 .toList();
+    }
+
+    @Test
+    void noFlippedBitIsTakenForATornEndAndNoCutForDamage() throws IOException {
+        Path day = place.resolve("1970-01-02.trail");
+        Path mark = place.resolve("1970-01-02.trail.damaged");
+        try (TrailFiles files = new TrailFiles(place, 30)) {
+            for (int i = 1; i <= 3; i++) {
+                add(files, ANN, DAY + i);
+            }
+        }
+        byte[] sound = Files.readAllBytes(day);
+        for (int at = 8; at < sound.length; at++) {
+            byte[] flipped = sound.clone();
+            flipped[at] ^= (byte) (1 << (at % 8));
+            Files.write(day, flipped);
+            assertThrows(
+                    CorruptFileException.class,
+                    () -> DayFile.copy(new FileView(place), "1970-01-02.trail", CopyTarget.NONE));
+            try (TrailFiles files = new TrailFiles(place, 30)) {
+                add(files, BEN, DAY + 9);
+                assertEquals(2, times(files).size());
+            }
+            Files.delete(mark);
+            Files.write(day, Arrays.copyOf(sound, at));
+            DayFile.recover(day);
+            assertTrue(Files.notExists(mark), "cut at " + at);
+        }
     }
 }

@@ -155,6 +155,7 @@ final class LocationEndpoints {
                 new Verb.AtDesk<>(
                         Result.of(FRIENDS),
                         (desk, request, nowNanos, onAnswer) -> ((LiveDesk) desk)
-                                .ask(request.tenant(), request.get(user), metres(request), nowNanos, onAnswer), Optional.of(Answer.rejected(FriendsRejection.USER_NOT_FOUND))));
+                                .ask(request.tenant(), request.get(user), metres(request), nowNanos, onAnswer),
+                        Optional.of(Answer.rejected(FriendsRejection.LOCATION_UNKNOWN))));
     }
 }

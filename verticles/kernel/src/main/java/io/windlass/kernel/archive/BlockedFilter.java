@@ -7,6 +7,7 @@ import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * A blocked Bloom filter: 15 bits in the eight words of a key's block.
@@ -159,6 +160,15 @@ final class BlockedFilter {
             piece.put(block * WORDS + WORDS - 1, lastWord(piece, block * WORDS, seed));
         }
         return content[number].duplicate().clear();
+    }
+
+    /** Whether the piece at an offset of one of its files has the checksums of {@link #seal}. */
+    boolean isSealed(byte[] bytes, int file, long offset, long fileSalt) {
+        LongBuffer piece = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
+        long seed = fileSalt + ((long) file * piecesOfFile + offset / pieceBytes()) * PIECE_BLOCKS;
+        return IntStream.range(0, piece.limit() / WORDS)
+                .allMatch(
+                        block -> piece.get(block * WORDS + WORDS - 1) == lastWord(piece, block * WORDS, seed + block));
     }
 
     /** Whether the block of a key is in a file and fails its checksum. */

@@ -82,9 +82,8 @@ final class IndexFiles {
         } catch (IOException unreadable) {
             return new Coverage(0, List.of());
         }
-        int crcAt = bytes.length - Integer.BYTES;
         Source source = new Source(bytes);
-        if (crcAt <= 0 || LittleEndian.u32(bytes, crcAt) != Hashes.crc32c(bytes, 0, crcAt) || source.u32() != FORMAT) {
+        if (!isSound(bytes) || source.u32() != FORMAT) {
             return new Coverage(0, List.of());
         }
         begun = source.u64();
@@ -99,11 +98,25 @@ final class IndexFiles {
                 isAhead = true;
             }
         }
-        return new Coverage(
-                covered,
-                IntStream.range(0, source.u32())
-                        .mapToObj(any -> IndexRun.read(source))
-                        .toList());
+        return new Coverage(covered, runs(bytes));
+    }
+
+    /** The runs of a manifest; none if it is damaged. */
+    static List<IndexRun> runs(byte[] manifest) {
+        Source source = new Source(manifest);
+        if (!isSound(manifest) || source.u32() != FORMAT) {
+            return List.of();
+        }
+        source.u64();
+        source.raw(source.u32() * (Integer.BYTES + Long.BYTES));
+        return IntStream.range(0, source.u32())
+                .mapToObj(any -> IndexRun.read(source))
+                .toList();
+    }
+
+    private static boolean isSound(byte[] manifest) {
+        int crcAt = manifest.length - Integer.BYTES;
+        return crcAt > 0 && LittleEndian.u32(manifest, crcAt) == Hashes.crc32c(manifest, 0, crcAt);
     }
 
     void save(Coverage coverage) throws IOException {

@@ -83,4 +83,13 @@ record SealedHeader(SealedFileInfo holding, IdTimes times, int others) {
                         ? plain(holding)
                         : new SealedHeader(holding, new IdTimes(source.u64(), source.u64()), source.u32()));
     }
+
+    /** The size of the file that begins with a verified block. */
+    static long fileBytes(byte[] block) {
+        Source source = new Source(block);
+        source.position(Long.BYTES + Integer.BYTES);
+        return read(block, SealedFileInfo.read(source))
+                .map(header -> Block.offset(header.blocks()))
+                .orElse(Long.MAX_VALUE);
+    }
 }

@@ -1,5 +1,7 @@
 package io.windlass.kernel.backup;
 
+import io.windlass.kernel.archive.ArchiveCopy;
+import io.windlass.kernel.files.ReplicaKinds;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
@@ -9,6 +11,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.raft.replica.ReplicaCopy;
+import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.SnapshotCopy;
 import java.io.Closeable;
@@ -56,6 +59,10 @@ final class PartitionCopy implements Closeable {
             held.hold(settings);
         }
         snapshot = new SnapshotCopy(disk, settings, target).copyUpTo(last);
+        if (snapshot.isEmpty() && settings.firstSegment(disk) > 1) {
+            FileKind.requireSound(ReplicaKinds.ALL, disk, settings.directory() + "/snapshots");
+            FileKind.requireSound(ReplicaKinds.ALL, disk, ArchiveCopy.directory(settings.directory()));
+        }
         if (snapshot.isPresent()) {
             beginAt(snapshot.get().segments().get(0));
             if (earlier.isPresent()) {

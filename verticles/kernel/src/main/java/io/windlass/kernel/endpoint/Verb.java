@@ -68,14 +68,16 @@ public sealed interface Verb<S> {
     record Converse<S>(List<Result> messages, Opening opening) implements Verb<S> {}
 
     /**
- * Answers from the transient state of the event loop's signal desk.
- *
- * @param whenEmpty the answer of a read before the group has been created
- */
-record AtDesk<S>(Result result, DeskCall call, Optional<Answer> whenEmpty) implements Single<S> {
-/** A write. */
-public AtDesk(Result result, DeskCall call) { this(result, call, Optional.empty()); }
-}
+     * Answers from the transient state of the event loop's signal desk.
+     *
+     * @param whenEmpty the answer of a read before the group has been created
+     */
+    record AtDesk<S>(Result result, DeskCall call, Optional<Answer> whenEmpty) implements Single<S> {
+        /** A write. */
+        public AtDesk(Result result, DeskCall call) {
+            this(result, call, Optional.empty());
+        }
+    }
 
     /** A verb with one answer. */
     sealed interface Single<S> extends Verb<S> {

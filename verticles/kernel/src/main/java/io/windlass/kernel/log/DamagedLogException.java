@@ -1,10 +1,10 @@
 package io.windlass.kernel.log;
 
-import java.io.IOException;
+import io.windlass.kernel.scrub.CorruptFileException;
 import java.util.Optional;
 
 /** A committed part of a log cannot be read: the replica does not start, nothing is changed. */
-public final class DamagedLogException extends IOException {
+public final class DamagedLogException extends CorruptFileException {
     private static final long serialVersionUID = 1L;
 
     private final String file;
@@ -34,7 +34,7 @@ public final class DamagedLogException extends IOException {
                         + " journal and partitions/*.needs-journal.");
     }
 
-    /** The damage with its file and offset, without advice. */
+    @Override
     public String damage() {
         return damage;
     }

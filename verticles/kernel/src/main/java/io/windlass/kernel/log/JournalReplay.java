@@ -4,6 +4,7 @@ import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.DiskFile;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,6 +42,14 @@ public final class JournalReplay {
         for (String journal : journals(disk)) {
             delete(disk, journal);
         }
+    }
+
+    /** Checks a journal, unless it is gone. */
+    public static FileCheck check(ReadableDisk disk, String journal) throws IOException {
+        if (journals(disk).contains(journal)) {
+            batches(disk, journal);
+        }
+        return FileCheck.DONE;
     }
 
     static String marker(String journal) {

@@ -136,6 +136,13 @@ public final class RaftJournal {
     /** Makes sure that no replay writes to {@code segment}. */
     void release(DiskFile segment) throws IOException {
         if (unsynced.contains(segment)) {
+            renew();
+        }
+    }
+
+    /** Syncs the segments and begins anew, so that no replay needs a damaged batch. A failure stops the next write. */
+    public void renew() throws IOException {
+        if (state == State.OPEN) {
             requireSound();
             try {
                 checkpoint();

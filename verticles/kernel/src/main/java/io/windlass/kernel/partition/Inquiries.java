@@ -1,9 +1,9 @@
 package io.windlass.kernel.partition;
 
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.events.EventLookup;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.upkeep.Archivist;
@@ -67,11 +67,14 @@ final class Inquiries {
     }
 
     /** The answer for a position without an event, which a client may have supplied. */
-static Answer unknown(Feature<?> feature, long sequence, Moment newest) {
-return new Malformed(Malformed.UNKNOWN_POSITION, "", "there is no event of " + feature.name() + " at " + newest.position(sequence));
-}
+    static Answer unknown(Feature<?> feature, long sequence, Moment newest) {
+        return new Malformed(
+                Malformed.UNKNOWN_POSITION,
+                "",
+                "there is no event of " + feature.name() + " at " + newest.position(sequence));
+    }
 
-/** One question in progress. */
+    /** One question in progress. */
     private final class Inquiry<S> {
         private final Hosted<S> hosted;
         private final Question<S> question;
@@ -216,8 +219,6 @@ return new Malformed(Malformed.UNKNOWN_POSITION, "", "there is no event of " + f
                         refused -> reply(refused.map(Reply::of).orElseGet(Replies::internalError)));
             }
         }
-
-        
 
         private void fail(Throwable cause) {
             callbacks.observer().requestFailed(cause);

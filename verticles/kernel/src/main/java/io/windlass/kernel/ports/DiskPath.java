@@ -25,7 +25,7 @@ public final class DiskPath {
         return path.isEmpty() ? path : file(path);
     }
 
-    private static boolean isName(String part) {
+    public static boolean isName(String part) {
         return !part.isEmpty() && part.charAt(0) != '.' && part.chars().allMatch(DiskPath::isNameCharacter);
     }
 

@@ -15,7 +15,7 @@
  *       ElectionTimes, LaterTerm, SilentLeader   elections that the library alone would not end
  *     FileExchange  committed data from other members' files: Fetcher asks, Donor answers
  *       StateTransfer, IncomingState   a state snapshot and its log replace the member's own
- *       SegmentRepair                  sound frames replace damaged ones
+ *       LogRepair                      sound frames replace damaged ones
  *   ReplicaCopy, ReplicaGroup   a replica's record while it does not run, for backup and restore
  * </pre>
  *

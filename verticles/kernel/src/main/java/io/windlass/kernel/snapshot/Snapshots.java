@@ -145,6 +145,11 @@ public final class Snapshots {
         unusable.remove(manifest.last().sequence());
     }
 
+    /** Gives up the snapshot that a damaged file belongs to; the next snapshot deletes it. */
+    public void discard(String path) {
+        unusable.add(SnapshotFiles.sequence(path.substring(path.lastIndexOf('/') + 1)));
+    }
+
     /** Begins a snapshot; nothing is written yet. */
     public SnapshotWriter writer(Subject subject) {
         return new SnapshotWriter(this, files, subject);

@@ -14,6 +14,7 @@ import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class QueryApi {
         String query = parameters.needed("query");
         long time = parameters.time("time").orElseGet(clock::getAsLong);
         Engine engine = engine(asked);
-        return answer(asked, budget -> result(engine.instant(query, time, budget), time, parameters, budget));
+        return answer(asked, budget -> result(engine.instant(query, time, budget), time, asked, budget));
     }
 
     ApiAnswer range(ApiRequest asked) throws IOException {
@@ -73,12 +74,19 @@ public final class QueryApi {
 
         String query = parameters.needed("query");
         Engine engine = engine(asked);
-        return answer(asked, budget -> result(engine.range(query, from, to, step, budget), to, parameters, budget));
+        return answer(asked, budget -> result(engine.range(query, from, to, step, budget), to, asked, budget));
     }
 
-    private static ApiAnswer result(QueryResult all, long time, Parameters parameters, SampleBudget budget)
-            throws IOException {
-        return ApiEnvelope.result(all.limited(parameters.limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
+    private ApiAnswer result(QueryResult found, long time, ApiRequest asked, SampleBudget budget) throws IOException {
+        List<String> warnings = new ArrayList<>(found.warnings());
+        if (stores.find(asked.tenant())
+                .filter(store -> store.damagedBlocks() > 0)
+                .isPresent()) {
+            warnings.add("samples may be missing, because a file is damaged: the log of the node names it");
+        }
+        QueryResult all = new QueryResult(found.type(), found.series(), found.text(), warnings, found.infos());
+        return ApiEnvelope.result(
+                all.limited(asked.parameters().limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
     }
 
     static ApiAnswer format(ApiRequest asked) throws IOException {

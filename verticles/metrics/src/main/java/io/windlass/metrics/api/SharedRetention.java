@@ -29,7 +29,7 @@ public final class SharedRetention {
      * The log of the group {@code metrics}.
      *
      * @param isFounded whether the group exists
- * @param found begins to create it
+     * @param found begins to create it
      */
     public record Log(Entries entries, BooleanSupplier isFounded, Runnable found) {}
 
@@ -45,9 +45,11 @@ public final class SharedRetention {
     }
 
     /** Creates the group, once, as soon as {@code canFound}. Any thread; does not wait. */
-public void found(BooleanSupplier canFound) {
-if (!hasFounded.get() && canFound.getAsBoolean() && hasFounded.compareAndSet(false, true)) { log.found().run(); }
-}
+    public void found(BooleanSupplier canFound) {
+        if (!hasFounded.get() && canFound.getAsBoolean() && hasFounded.compareAndSet(false, true)) {
+            log.found().run();
+        }
+    }
 
     /**
      * Copies the log to the stores; false if it does not answer, and may have another retention.

@@ -15,6 +15,9 @@ import java.util.Properties;
  * there. It lets a catch-up survive a restart.
  */
 final class FetchedTimes {
+    /** The key of a checksum, which earlier versions take for a node. */
+    private static final String SUM = "~sum";
+
     private FetchedTimes() {}
 
     /** The times in milliseconds since 1970; none if the file is missing or damaged. */
@@ -26,7 +29,8 @@ final class FetchedTimes {
             for (String node : lines.stringPropertyNames()) {
                 times.put(node, Long.parseLong(lines.getProperty(node)));
             }
-            return times;
+            Long sum = times.remove(SUM);
+            return sum == null || sum == times.hashCode() ? times : Map.of();
         } catch (IOException | IllegalArgumentException unknown) {
             return Map.of();
         }
@@ -35,6 +39,7 @@ final class FetchedTimes {
     static void write(Path file, Map<String, Long> times) throws IOException {
         Properties lines = new Properties();
         times.forEach((node, millis) -> lines.setProperty(node, millis.toString()));
+        lines.setProperty(SUM, Integer.toString(times.hashCode()));
         Path draft = Files.createDirectories(file.getParent()).resolve(file.getFileName() + ".new");
         try (Writer text = Files.newBufferedWriter(draft)) {
             lines.store(text, null);

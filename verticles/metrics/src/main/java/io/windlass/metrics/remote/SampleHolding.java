@@ -4,6 +4,7 @@ import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,9 @@ public final class SampleHolding {
     private volatile boolean willReplicate;
     private boolean isMarked;
     private boolean hasDropped;
+
+    /** The marks of the losses that the current fetch makes good. */
+    private final List<Path> refetched = new ArrayList<>();
 
     /** Reads the state from the directory of the samples, before any store makes it. */
     public SampleHolding(ClusterPeers nodes, Path directory) {
@@ -91,7 +95,16 @@ public final class SampleHolding {
     void turn(SampleReplication copies, SampleStores stores) throws IOException {
         if (isHolder()) {
             hasDropped = false;
-            mark(isPartial && !copies.fetchAll());
+            if (!isPartial && !copies.complete().isEmpty()) {
+                for (int tenant : stores.tenants()) {
+                    refetched.addAll(stores.of(tenant).losses());
+                }
+            }
+            mark((isPartial || !refetched.isEmpty()) && !copies.fetchAll());
+            while (!isPartial && !refetched.isEmpty()) {
+                stores.write();
+                Files.deleteIfExists(refetched.remove(0));
+            }
             return;
         }
         copies.stopFetching();
@@ -99,6 +112,9 @@ public final class SampleHolding {
         if (!hasDropped && copies.isHandedOver()) {
             for (int tenant : stores.tenants()) {
                 stores.of(tenant).delete(List.of(), Long.MIN_VALUE, Long.MAX_VALUE);
+                for (Path loss : stores.of(tenant).losses()) {
+                    Files.deleteIfExists(loss);
+                }
             }
             hasDropped = true;
         }

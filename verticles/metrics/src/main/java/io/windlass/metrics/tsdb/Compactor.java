@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.edge.disk.LossMarks;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.block.BlockName;
 import io.windlass.metrics.tsdb.block.Blocks;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -116,5 +118,16 @@ final class Compactor {
             }
         }
         attempts.finish();
+    }
+
+    /** Rewrites the chosen blocks with their sound series. */
+    void salvage(Predicate<SampleBlock> isDamaged) throws IOException {
+        for (SampleBlock block : blocks.all().stream().filter(isDamaged).toList()) {
+            LossMarks.add(block.file());
+            Optional<SampleBlock> rest = block.hasSoundFrame()
+                    ? new BlockMerge(blocks, List.of(block), block.name(), Erasure.NONE).write(kinds.get())
+                    : Optional.empty();
+            blocks.replace(List.of(block), rest.stream().toList());
+        }
     }
 }

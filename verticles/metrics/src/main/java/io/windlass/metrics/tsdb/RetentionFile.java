@@ -47,6 +47,14 @@ final class RetentionFile {
         chosen = Optional.of(next);
     }
 
+    /** Writes both files again. */
+    synchronized void rewrite() throws IOException {
+        write(usualFile, usual);
+        if (chosen.isPresent()) {
+            write(chosenFile, chosen.get());
+        }
+    }
+
     Retention usual() {
         return usual;
     }

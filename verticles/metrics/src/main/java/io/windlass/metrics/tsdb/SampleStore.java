@@ -8,6 +8,7 @@ import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.block.BlockName;
 import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.SampleBlock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,6 +72,7 @@ public final class SampleStore implements SampleSource, Closeable {
                 opened.close();
             };
             this.catalog = opened;
+            blocks.countSetAside();
             this.head = new StoreHead(directory, lock, catalog, blocks, room, samples, clock);
         } catch (IOException | RuntimeException failure) {
             releaseMemory();
@@ -226,6 +228,7 @@ public final class SampleStore implements SampleSource, Closeable {
             if (head.isSealDue() || isBackfillDone()) {
                 attempts.attempt(this::seal);
             }
+            attempts.attempt(() -> keeping.salvage(SampleBlock::isDamaged));
             long firstDay = blocks.firstDay();
             if (isRetentionKnown) {
                 attempts.attempt(() -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
@@ -238,6 +241,24 @@ public final class SampleStore implements SampleSource, Closeable {
             }
         }
         attempts.finish();
+    }
+
+    /** Replaces a damaged file by what memory and its sound parts have. */
+    public void repair(String name) throws IOException {
+        synchronized (keeping) {
+            switch (name.substring(name.indexOf('.') + 1)) {
+                case "head" -> seal();
+                case "series" -> catalog.salvage();
+                case "retention", "usual" -> retention.rewrite();
+                default -> keeping.salvage(block -> block.file().endsWith(name));
+            }
+            blocks.countSetAside();
+        }
+    }
+
+    /** The marks of the files that have lost samples. */
+    public List<Path> losses() {
+        return blocks.losses();
     }
 
     private long firstRawDay() {

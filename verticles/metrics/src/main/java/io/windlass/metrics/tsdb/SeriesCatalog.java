@@ -261,12 +261,25 @@ final class SeriesCatalog implements Closeable {
             retired.retain(used);
             index.unordered().forEach(series -> used.set(series.id));
             if (file.size() > index.size() + retired.size()) {
-                file.retain(used, moved -> {
-                    retired.move(moved);
-                    index.unordered().forEach(series -> series.place = moved.applyAsLong(series.place));
-                });
+                rewrite(used);
             }
         }
+    }
+
+    /** Writes the file anew, and forgets the ended series whose records are damaged. */
+    void salvage() throws IOException {
+        synchronized (lock) {
+            BitSet sound = file.mend(index.unordered());
+            retired.retain(sound);
+            rewrite(sound);
+        }
+    }
+
+    private void rewrite(BitSet ids) throws IOException {
+        file.retain(ids, moved -> {
+            retired.move(moved);
+            index.unordered().forEach(series -> series.place = moved.applyAsLong(series.place));
+        });
     }
 
     /** The kinds of all series by their ids. */

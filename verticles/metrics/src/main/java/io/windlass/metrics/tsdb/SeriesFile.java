@@ -62,13 +62,30 @@ final class SeriesFile implements Closeable {
 
     /** Buffers a series, and returns its offset. */
     long add(int id, SeriesKey key) {
-        byte[] record = ByteBuffer.allocate(Integer.BYTES + key.length())
+        byte[] record = encode(id, key);
+        size++;
+        return records.add(record, record.length);
+    }
+
+    private static byte[] encode(int id, SeriesKey key) {
+        return ByteBuffer.allocate(Integer.BYTES + key.length())
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putInt(id)
                 .put(key.toBytes())
                 .array();
-        size++;
-        return records.add(record, record.length);
+    }
+
+    /** Restores the damaged records of the series in memory, and returns the ids of all sound records. */
+    BitSet mend(Iterable<StoredSeries> known) throws IOException {
+        records.write();
+        for (StoredSeries series : known) {
+            if (records.readAt(series.place).isEmpty()) {
+                records.rewrite(series.place, encode(series.id, series.key));
+            }
+        }
+        BitSet sound = new BitSet();
+        RecordFile.read(file, (record, place) -> sound.set(record.getInt()));
+        return sound;
     }
 
     /** The written series at an offset; empty if its record is damaged. */

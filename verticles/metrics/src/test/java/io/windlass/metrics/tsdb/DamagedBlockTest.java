@@ -1,10 +1,14 @@
 package io.windlass.metrics.tsdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.edge.disk.FileView;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.block.BlockCheck;
 import io.windlass.metrics.tsdb.block.BlockName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +115,33 @@ class DamagedBlockTest {
 
         try (SampleStore store = open()) {
             assertEquals(List.of("a2", "b2"), served(store));
+        }
+    }
+
+    @Test
+    void theCheckFindsAFlipOfAnyByte() throws IOException {
+        for (int offset = 0; offset < Files.size(yesterday); offset++) {
+            flip(offset);
+            assertThrows(
+                    CorruptFileException.class,
+                    () -> BlockCheck.open(new FileView(directory), "19999-1-1.raw")
+                            .finish());
+            flip(offset);
+        }
+        BlockCheck.open(new FileView(directory), "19999-1-1.raw").finish();
+    }
+
+    @Test
+    void aRunningStoreRepairsItsSeriesFromMemory() throws IOException {
+        try (SampleStore store = open()) {
+            byte[] series = Files.readAllBytes(directory.resolve("series"));
+            series[series.length - 1] ^= 1;
+            Files.write(directory.resolve("series"), series);
+            store.repair("series");
+        }
+        try (SampleStore store = open()) {
+            assertEquals(List.of("a2", "b2"), served(store));
+            assertEquals(List.of(), store.losses());
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.windlass.edge.external.s3;
 
-import java.net.PasswordAuthentication;
-import java.net.Authenticator;
 import java.io.IOException;
+import java.net.Authenticator;
+import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -28,11 +28,11 @@ final class S3Clients {
     private static final Duration ATTEMPT = Duration.ofSeconds(60);
 
     static {
-// The JDK sends no Basic login with CONNECT unless this is empty when its HTTP client is loaded.
-System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-}
+        // The JDK sends no Basic login with CONNECT unless this is empty when its HTTP client is loaded.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+    }
 
-private S3Clients() {}
+    private S3Clients() {}
 
     static S3Client of(S3Settings settings) throws IOException {
         ProfileFile noProfile = ProfileFile.aggregator().build();
@@ -64,14 +64,19 @@ private S3Clients() {}
         ProxyConfiguration.Builder proxy =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariablesValues(false);
         String host = settings.endpoint().map(URI::getHost).orElse("s3." + settings.region() + ".amazonaws.com");
-        settings.egress()
-                .proxyFor(host)
-                .ifPresent(via -> {
-proxy.endpoint(URI.create("http://" + via.getHost() + ":" + via.getPort()));
-// Inside a tunnel, the library's header would show the login to the store.
-if (settings.endpoint().filter(uri -> "http".equals(uri.getScheme())).isPresent()) { proxy.username(via.getUsername()).password(via.getPassword()); }
-if (via.getUsername() != null) { Authenticator.setDefault(new ProxyLogin(via.getHost(), via.getPort(), via.getUsername(), via.getPassword())); }
-});
+        settings.egress().proxyFor(host).ifPresent(via -> {
+            proxy.endpoint(URI.create("http://" + via.getHost() + ":" + via.getPort()));
+            // Inside a tunnel, the library's header would show the login to the store.
+            if (settings.endpoint()
+                    .filter(uri -> "http".equals(uri.getScheme()))
+                    .isPresent()) {
+                proxy.username(via.getUsername()).password(via.getPassword());
+            }
+            if (via.getUsername() != null) {
+                Authenticator.setDefault(
+                        new ProxyLogin(via.getHost(), via.getPort(), via.getUsername(), via.getPassword()));
+            }
+        });
         UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
                 .connectionTimeout(CONNECT)
                 .socketTimeout(SILENCE)
@@ -87,21 +92,24 @@ if (via.getUsername() != null) { Authenticator.setDefault(new ProxyLogin(via.get
         return http;
     }
 
-/** Answers the challenge of one proxy. The library's own header does not reach the CONNECT of a tunnel. */
-private static final class ProxyLogin extends Authenticator {
-private final String host;
-private final int port;
-private final PasswordAuthentication login;
+    /** Answers the challenge of one proxy. The library's own header does not reach the CONNECT of a tunnel. */
+    private static final class ProxyLogin extends Authenticator {
+        private final String host;
+        private final int port;
+        private final PasswordAuthentication login;
 
-ProxyLogin(String host, int port, String user, String password) {
-this.host = host;
-this.port = port;
-this.login = new PasswordAuthentication(user, password == null ? new char[0] : password.toCharArray());
-}
+        ProxyLogin(String host, int port, String user, String password) {
+            this.host = host;
+            this.port = port;
+            this.login = new PasswordAuthentication(user, password == null ? new char[0] : password.toCharArray());
+        }
 
-@Override protected PasswordAuthentication getPasswordAuthentication() {
-boolean isOwn = getRequestorType() == RequestorType.PROXY && host.equalsIgnoreCase(getRequestingHost()) && port == getRequestingPort();
-return isOwn ? login : null;
-}
-}
+        @Override
+        protected PasswordAuthentication getPasswordAuthentication() {
+            boolean isOwn = getRequestorType() == RequestorType.PROXY
+                    && host.equalsIgnoreCase(getRequestingHost())
+                    && port == getRequestingPort();
+            return isOwn ? login : null;
+        }
+    }
 }

@@ -10,6 +10,7 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.replica.RaftSettings;
+import java.io.IOException;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,5 +100,16 @@ public final class RaftVerticle extends LoopVerticle {
                     watchStalls();
                 },
                 delayNanos);
+    }
+
+    /** See {@link RaftJournal#renew}. Any thread. */
+    public void renewJournal() {
+        execute(() -> {
+            try {
+                rounds.journal().renew();
+            } catch (IOException e) {
+                // The journal keeps the failure, and reports it to its logs.
+            }
+        });
     }
 }

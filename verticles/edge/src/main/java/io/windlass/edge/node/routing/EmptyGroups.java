@@ -1,45 +1,56 @@
 package io.windlass.edge.node.routing;
 
-import io.windlass.kernel.partition.EmptyPartition;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.kernel.feature.Feature;
-import java.util.Map;
-import java.util.function.Consumer;
+import io.windlass.kernel.partition.EmptyPartition;
 import io.windlass.kernel.partition.Reply;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-/** Decides whether a request to a group that this node does not serve is an {@link EmptyGroupRun}. Used on event loops. */
+import java.util.function.Consumer;
+
+/**
+ * Decides whether a request to a group that this node does not serve is an {@link EmptyGroupRun}. Used on event loops.
+ */
 final class EmptyGroups {
-private final NodeService service;
-private final HostedGroups groups;
-private final ReplyMailboxes callers;
-private final Map<Feature<?>, EmptyPartition<?>> states = new ConcurrentHashMap<>();
+    private final NodeService service;
+    private final HostedGroups groups;
+    private final ReplyMailboxes callers;
+    private final Map<Feature<?>, EmptyPartition<?>> states = new ConcurrentHashMap<>();
 
-EmptyGroups(NodeService service, HostedGroups groups, ReplyMailboxes callers) {
-this.service = service;
-this.groups = groups;
-this.callers = callers;
-}
+    EmptyGroups(NodeService service, HostedGroups groups, ReplyMailboxes callers) {
+        this.service = service;
+        this.groups = groups;
+        this.callers = callers;
+    }
 
-/** Runs {@code read} if no node has the group, and {@code again} once this one serves it otherwise. */
-<S> void serve(Feature<S> feature, BiConsumer<EmptyGroupRun<S>, ReplyWay<Reply>> read, Runnable again, Consumer<Reply> onReply) {
-Mailbox<Runnable> home = callers.home();
-ReplyWay<Reply> way = callers.home(onReply);
-groups.founder().unfounded(feature.group()).onComplete(numbers -> home.put(() -> way.attempt(() -> {
-if (numbers.failed()) {
-way.accept(NodeReplies.behind());
-} else if (!numbers.result().isEmpty()) {
-read.accept(new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result()), way);
-} else if (!service.isFounding(feature, again, way)) {
-again.run();
-}
-})));
-}
+    /** Runs {@code read} if no node has the group, and {@code again} once this one serves it otherwise. */
+    <S> void serve(
+            Feature<S> feature,
+            BiConsumer<EmptyGroupRun<S>, ReplyWay<Reply>> read,
+            Runnable again,
+            Consumer<Reply> onReply) {
+        Mailbox<Runnable> home = callers.home();
+        ReplyWay<Reply> way = callers.home(onReply);
+        groups.founder()
+                .unfounded(feature.group())
+                .onComplete(numbers -> home.put(() -> way.attempt(() -> {
+                    if (numbers.failed()) {
+                        way.accept(NodeReplies.behind());
+                    } else if (!numbers.result().isEmpty()) {
+                        read.accept(
+                                new EmptyGroupRun<>(service, callers, feature, state(feature), numbers.result()), way);
+                    } else if (!service.isFounding(feature, again, way)) {
+                        again.run();
+                    }
+                })));
+    }
 
-@SuppressWarnings("unchecked") // Each state is kept under its own feature.
-private <S> EmptyPartition<S> state(Feature<S> feature) {
-EmptyPartition<S> state = (EmptyPartition<S>) states.computeIfAbsent(feature, any -> new EmptyPartition<>(feature));
-service.tables().initial(state.shared());
-return state;
-}
+    @SuppressWarnings("unchecked") // Each state is kept under its own feature.
+    private <S> EmptyPartition<S> state(Feature<S> feature) {
+        EmptyPartition<S> state =
+                (EmptyPartition<S>) states.computeIfAbsent(feature, any -> new EmptyPartition<>(feature));
+        service.tables().initial(state.shared());
+        return state;
+    }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 
 /**
  * The partitions of a node by group. A missing group is created by its first write. The request
@@ -34,7 +33,9 @@ final class HostedGroups {
         this.vertx = vertx;
     }
 
-    GroupFounder founder() { return founder; }
+    GroupFounder founder() {
+        return founder;
+    }
 
     void whenMissing(GroupFounder newFounder) {
         founder = newFounder;

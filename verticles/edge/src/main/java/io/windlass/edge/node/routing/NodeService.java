@@ -31,7 +31,7 @@ public final class NodeService implements Service, RunService {
     private final Questions questions;
     private final Messengers messengers;
     private final Desks desks;
-private final EmptyGroups empty;
+    private final EmptyGroups empty;
     private final Relays relays;
 
     private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
@@ -45,7 +45,7 @@ private final EmptyGroups empty;
         this.questions = new Questions(vertx, groups, callers, relays::relay);
         this.messengers = new Messengers(groups, () -> forwarding);
         this.empty = new EmptyGroups(this, groups, callers);
-this.desks = new Desks(groups, callers, this);
+        this.desks = new Desks(groups, callers, this);
     }
 
     /**
@@ -73,7 +73,7 @@ this.desks = new Desks(groups, callers, this);
     }
 
     /** Call before {@link #open}. */
-public void whenMissing(GroupFounder founder) {
+    public void whenMissing(GroupFounder founder) {
         groups.whenMissing(founder);
     }
 
@@ -183,11 +183,11 @@ public void whenMissing(GroupFounder founder) {
             return;
         }
         Runnable again = () -> call(feature, verb, request, onReply);
-if (mayBeEmpty(feature) && EmptyGroupRun.serves(verb)) {
-empty.serve(feature, (run, way) -> run.call(verb, request, way), again, onReply);
-} else if (!isFounding(feature, again, onReply)) {
-new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
-}
+        if (mayBeEmpty(feature) && EmptyGroupRun.serves(verb)) {
+            empty.serve(feature, (run, way) -> run.call(verb, request, way), again, onReply);
+        } else if (!isFounding(feature, again, onReply)) {
+            new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
+        }
     }
 
     @Override
@@ -248,8 +248,12 @@ new CallRun<>(this, submissions(), feature, verb, request, onReply).start();
             Consumer<List<Reply>> onReplies) {
         Runnable again = () -> askAll(feature, inquiries, freshness, onReplies);
         if (mayBeEmpty(feature)) {
-empty.serve(feature, (run, way) -> run.askAll(inquiries, onReplies), again, refusal -> onReplies.accept(NodeReplies.repeated(inquiries.size(), refusal)));
-} else if (!isEarly(feature, again, inquiries.size(), onReplies)) {
+            empty.serve(
+                    feature,
+                    (run, way) -> run.askAll(inquiries, onReplies),
+                    again,
+                    refusal -> onReplies.accept(NodeReplies.repeated(inquiries.size(), refusal)));
+        } else if (!isEarly(feature, again, inquiries.size(), onReplies)) {
             ReplyWay<List<Reply>> way = way(inquiries.size(), onReplies);
             way.attempt(() -> questions.askAll(feature, inquiries, freshness, way));
         }
@@ -258,15 +262,16 @@ empty.serve(feature, (run, way) -> run.askAll(inquiries, onReplies), again, refu
     @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
         if (mayBeEmpty(feature)) {
-empty.serve(feature, (run, way) -> run.run(Read.good(plan), way), () -> run(feature, plan, onReply), onReply);
-} else {
-runInGroup(feature, plan, onReply);
-}
-}
+            empty.serve(
+                    feature, (run, way) -> run.run(Read.good(plan), way), () -> run(feature, plan, onReply), onReply);
+        } else {
+            runInGroup(feature, plan, onReply);
+        }
+    }
 
-/** Like {@link #run}, and creates the group even if the plan only reads. */
-public <S> void runInGroup(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
-Runnable again = () -> runInGroup(feature, plan, onReply);
+    /** Like {@link #run}, and creates the group even if the plan only reads. */
+    public <S> void runInGroup(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
+        Runnable again = () -> runInGroup(feature, plan, onReply);
         if (!isEarly(feature, again, onReply)) {
             submissions().run(feature, plan, onReply);
         }
@@ -311,8 +316,12 @@ Runnable again = () -> runInGroup(feature, plan, onReply);
         if (!open) {
             onReply.accept(NodeReplies.starting());
         } else if (mayBeEmpty(feature)) {
-empty.serve(feature, (run, way) -> run.run(Read.good(inquiry), way), () -> ask(feature, inquiry, onReply), onReply);
-} else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
+            empty.serve(
+                    feature,
+                    (run, way) -> run.run(Read.good(inquiry), way),
+                    () -> ask(feature, inquiry, onReply),
+                    onReply);
+        } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
         }
@@ -334,9 +343,11 @@ empty.serve(feature, (run, way) -> run.run(Read.good(inquiry), way), () -> ask(f
         return relays;
     }
 
-    private boolean mayBeEmpty(Feature<?> feature) { return open && !groups.home(feature).isThere(); }
+    private boolean mayBeEmpty(Feature<?> feature) {
+        return open && !groups.home(feature).isThere();
+    }
 
-boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
+    boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
         if (groups.home(feature).isThere()) {
             return false;
         }

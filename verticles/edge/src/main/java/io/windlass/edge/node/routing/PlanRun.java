@@ -175,6 +175,8 @@ final class PlanRun<S> {
         resume(step, decisive.answer());
     }
 
-/** The first refusal, or else the first success. */
-static Reply decisive(List<Reply> replies) { return replies.stream().filter(reply -> !reply.isAccepted()).findFirst().orElse(replies.get(0)); }
+    /** The first refusal, or else the first success. */
+    static Reply decisive(List<Reply> replies) {
+        return replies.stream().filter(reply -> !reply.isAccepted()).findFirst().orElse(replies.get(0));
+    }
 }

@@ -81,6 +81,8 @@ final class SharedTables {
                 .filter(table -> table instanceof Record);
     }
 
-/** Provides the table of a group without events, until a partition publishes one. */
-void initial(SharedTable table) { newest.putIfAbsent(table.getClass(), table); }
+    /** Provides the table of a group without events, until a partition publishes one. */
+    void initial(SharedTable table) {
+        newest.putIfAbsent(table.getClass(), table);
+    }
 }

@@ -211,9 +211,5 @@ public record Limits(
         public boolean archives() {
             return archiveNanos != State.FOR_EVER;
         }
-
-        public boolean scrubs() {
-            return scrubNanos != State.FOR_EVER;
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.format.FormatFeature;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Reports a partition's activity to the node that hosts it. Called on the partition's loop. */
@@ -24,11 +25,11 @@ public interface PartitionObserver {
     /** Old segments could not be removed. A retry follows. */
     default void logNotEnded(Exception why) {}
 
-    /** Sealed segments were looked after; {@code damaged} of them could not be repaired. */
-    default void segmentsChecked(int damaged) {}
+    /** A round of the scrub has ended; {@code damaged} files wait for a repair. */
+    default void filesChecked(int damaged) {}
 
-    /** The same for the kept files of a log. */
-    default void keptChecked(int damaged) {}
+    /** The scrub has found damage that only a rebuild from other replicas repairs. Repeated in each round. */
+    default void needsRebuild(IOException damage) {}
 
     /**
      * An archive file with {@code rows} rows up to {@code sequence} was written in {@code nanos}.

@@ -64,6 +64,14 @@ final class FinalFiles {
         attempt(() -> hosts.finalFile(written.getAsLong()).ifPresent(this::write));
     }
 
+    /** Writes a damaged file and the later ones again, unless one is being written. */
+    void rewrite(String path) {
+        Matcher parts = NAME.matcher(path.substring(directory.length() + 1));
+        if (!busy && parts.matches()) {
+            wrote(Long.parseLong(parts.group(1)) - 1);
+        }
+    }
+
     /** Runs {@code work}; an exception in the feature fails only this file. */
     private void attempt(Runnable work) {
         try {

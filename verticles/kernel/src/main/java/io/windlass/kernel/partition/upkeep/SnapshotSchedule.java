@@ -135,6 +135,14 @@ final class SnapshotSchedule {
                 .begin();
     }
 
+    /** Makes a snapshot in place of the one with a damaged file, unless one is being made. */
+    void replace(String path, Source source) {
+        if (!busy) {
+            world.readerLoop().execute(() -> snapshots.discard(path));
+            make(source);
+        }
+    }
+
     /** The minimum log growth, in bytes, after a snapshot of {@code newestBytes}. */
     static long growth(long newestBytes) {
         return newestBytes < LARGE_BYTES ? newestBytes / 2 : 2 * newestBytes;

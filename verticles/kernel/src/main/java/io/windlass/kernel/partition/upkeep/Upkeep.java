@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition.upkeep;
 
 import io.windlass.kernel.archive.Archive;
+import io.windlass.kernel.files.ReplicaKinds;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.partition.events.EventLookup;
 import io.windlass.kernel.partition.events.FeatureStates;
@@ -10,8 +11,8 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.transfer.IncomingState;
-import io.windlass.kernel.retention.KeptScrub;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.Snapshots;
 import io.windlass.kernel.table.Tables;
@@ -34,8 +35,8 @@ public final class Upkeep {
     private final FinalFiles finalFiles;
     private final LogKeeping keeping;
     private final Optional<LogThinning<?>> thinning;
-    private final SegmentCare care;
-    private final Optional<KeptScrub> scrub;
+    private final FileCare care;
+
     private final Optional<SnapshotSchedule> daily;
     private final IncomingState incoming;
 
@@ -71,10 +72,8 @@ public final class Upkeep {
                 .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)
                 .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
         this.incoming = new IncomingState(world.disk(), reader.settings());
-        this.care = new SegmentCare(world, limits.care(), reader.settings(), consensus, observer);
-        this.scrub = thinning.filter(any -> limits.care().scrubs())
-                .map(any -> new KeptScrub(
-                        world, reader.settings(), limits.care().scrubNanos(), consensus, observer::keptChecked));
+        this.care = new FileCare(world, limits.care(), reader.settings(), consensus, observer);
+
         this.daily = limits.care().archives()
                 ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), observer))
                 : Optional.empty();
@@ -146,6 +145,9 @@ public final class Upkeep {
      * @param lookup knows the segments up to there
      */
     public void makeFilesIfDue(Moment committed, FrameLocation newest, EventLookup lookup) {
+        if (present == null) {
+            care.begin(lookup, this::rewrite);
+        }
         present = () -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments());
         sequence = committed.sequence();
         if (thinning.isPresent()) {
@@ -159,7 +161,14 @@ public final class Upkeep {
         if (thinning.isEmpty()) {
             keeping.begin(lookup);
         }
-        care.begin(lookup);
+    }
+
+    private void rewrite(FileKind kind, String path) {
+        if (kind.equals(ReplicaKinds.FINAL_FILE)) {
+            finalFiles.rewrite(path);
+        } else {
+            schedule.replace(path, present);
+        }
     }
 
     /** Moves the point from which a restart reads, if that frees more than it writes. */
@@ -188,9 +197,7 @@ public final class Upkeep {
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);
         care.sweep();
-        if (present != null) {
-            scrub.ifPresent(KeptScrub::sweep);
-        }
+
         shares.sweep();
     }
 
@@ -199,7 +206,7 @@ public final class Upkeep {
         keeping.close();
         thinning.ifPresent(LogThinning::close);
         care.close();
-        scrub.ifPresent(KeptScrub::close);
+
         shares.close();
 
         archivist.close();

@@ -31,7 +31,7 @@ public final class FileExchange implements Closeable {
     private final OpenFiles open = new OpenFiles();
 
     /** The repairs under way, and the callers that wait for each, by segment. */
-    private final Map<Long, SegmentRepair> repairs = new TreeMap<>();
+    private final Map<Long, LogRepair> repairs = new TreeMap<>();
 
     private final Map<Long, List<Consumer<Boolean>>> waiting = new TreeMap<>();
 
@@ -84,7 +84,7 @@ public final class FileExchange implements Closeable {
         loop.execute(() -> {
             waiting.computeIfAbsent(segment, any -> new ArrayList<>()).add(onDone);
             if (!repairs.containsKey(segment)) {
-                SegmentRepair repair = new SegmentRepair(settings, fetcher, loop, isDone -> repaired(segment, isDone));
+                LogRepair repair = new LogRepair(settings, fetcher, loop, isDone -> repaired(segment, isDone));
                 repairs.put(segment, repair);
                 repair.begin(world.disk(), segment, commitIndex);
             }
@@ -124,7 +124,7 @@ public final class FileExchange implements Closeable {
     public void close() {
         loop.stop(() -> {
             transfer.close();
-            repairs.values().forEach(SegmentRepair::close);
+            repairs.values().forEach(LogRepair::close);
             open.close();
         });
     }

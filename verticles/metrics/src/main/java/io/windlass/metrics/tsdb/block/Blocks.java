@@ -1,5 +1,7 @@
 package io.windlass.metrics.tsdb.block;
 
+import io.windlass.edge.disk.LossMarks;
+import io.windlass.kernel.scrub.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +26,11 @@ import org.slf4j.LoggerFactory;
 public final class Blocks {
     private static final Logger LOG = LoggerFactory.getLogger(Blocks.class);
     private static final String DRAFT = ".draft";
-    private static final String DAMAGED = ".damaged";
 
     private final Path directory;
     private final ReadWriteLock mappings = new ReentrantReadWriteLock();
     private volatile List<SampleBlock> all = List.of();
-    private volatile long filesSetAside;
+    private volatile List<Path> losses = List.of();
 
     private Blocks(Path directory) {
         this.directory = directory;
@@ -72,25 +73,25 @@ public final class Blocks {
     }
 
     private void setAside(Path file) throws IOException {
-        Path aside = file.resolveSibling(file.getFileName() + DAMAGED);
+        Path aside = file.resolveSibling(file.getFileName() + FileKind.LOSS);
         Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
-        LOG.error(
-                "the damaged block {} is set aside as {}: check the disk, then delete the file",
-                file,
-                aside.getFileName());
+        LOG.error("the damaged block {} is set aside as {}: check the disk", file, aside.getFileName());
         countSetAside();
     }
 
     /** Counts the files that were set aside, which an operator may have deleted. */
     public void countSetAside() throws IOException {
-        filesSetAside = files().stream()
-                .filter(file -> file.toString().endsWith(DAMAGED))
-                .count();
+        losses = LossMarks.in(directory);
+    }
+
+    /** The marks of lost samples that were counted and still exist. */
+    public List<Path> losses() {
+        return losses.stream().filter(Files::exists).toList();
     }
 
     /** The number of damaged blocks: those set aside, and those that are still read in part. */
     public long damaged() {
-        return filesSetAside + all.stream().filter(SampleBlock::isDamaged).count();
+        return losses().size() + all.stream().filter(SampleBlock::isDamaged).count();
     }
 
     /** Runs {@code reader}; the blocks that it gets from {@link #all} stay mapped meanwhile. */
@@ -168,6 +169,9 @@ public final class Blocks {
         for (SampleBlock block : old) {
             unmap(block);
             if (fresh.stream().anyMatch(one -> one.name().equals(block.name()))) {
+                if (block.isDamaged()) {
+                    LossMarks.add(block.file());
+                }
                 continue;
             }
             if (block.isDamaged()) {

@@ -3,6 +3,11 @@ package io.windlass.metrics.tsdb.block;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.edge.disk.FileView;
+import io.windlass.edge.disk.LossMarks;
+import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.FileCheck;
+import io.windlass.kernel.scrub.RecordScan;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,8 +21,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A file that records are appended to. Little-endian.
@@ -27,16 +30,18 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Records wait in memory until {@link #write}, and stay there if the disk does not take them. A
- * reader skips damaged bytes and goes on at the next whole record. Not thread-safe, but for {@link
+ * reader marks the loss of damaged bytes, and goes on at the next whole record. Not thread-safe, but for {@link
  * #force}.
  */
 public final class RecordFile implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordFile.class);
+
     private static final int HEAD = 8;
     private static final int WAITING_BYTES = 1 << 12;
     private static final int SHORT_BYTES = 512;
-    private static final int READ_BYTES = 1 << 16;
+
     private static final int RECORD_BYTES_MAX = 1 << 17;
+    private static final RecordScan.Layout LAYOUT =
+            new RecordScan.Layout(0, HEAD, 0, 1, RECORD_BYTES_MAX, Integer.BYTES, HEAD);
 
     private final FileChannel channel;
     private ByteBuffer waiting = buffer(WAITING_BYTES);
@@ -75,28 +80,29 @@ public final class RecordFile implements Closeable {
 
     /** Passes each whole record to {@code reader}; returns the offset after the last one. */
     public static long read(Path file, Reader reader) throws IOException {
-        long at = 0;
-        long end = 0;
-        long size = Files.size(file);
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), READ_BYTES)) {
-            while (size - at > HEAD) {
-                in.mark(HEAD + RECORD_BYTES_MAX);
-                Optional<byte[]> record = next(in);
-                if (record.isEmpty()) {
-                    in.reset();
-                    in.skipNBytes(1);
-                    at++;
-                    continue;
-                }
-                if (at > end) {
-                    LOG.warn("{} is damaged: bytes {} to {} are skipped", file, end, at);
-                }
-                reader.record(ByteBuffer.wrap(record.get()).order(LITTLE_ENDIAN), at);
-                at += HEAD + record.get().length;
-                end = at;
-            }
+        RecordScan scan = new RecordScan(FileView.open(file), LAYOUT)
+                .readAll((record, at) ->
+                        reader.record(record.position(HEAD).slice().order(LITTLE_ENDIAN), at));
+        if (scan.isDamaged()) {
+            LossMarks.add(file);
         }
-        return end;
+        return scan.end();
+    }
+
+    public static FileCheck check(ReadableDisk disk, String path) throws IOException {
+        return RecordScan.check(disk, path, LAYOUT, (record, at) -> {});
+    }
+
+    /** Writes a record again at its offset. */
+    public void rewrite(long place, byte[] record) throws IOException {
+        ByteBuffer out = buffer(HEAD + record.length)
+                .putInt(record.length)
+                .putInt(Hashes.crc32c(record, 0, record.length))
+                .put(record)
+                .flip();
+        while (out.hasRemaining()) {
+            channel.write(out, place + out.position());
+        }
     }
 
     private static Optional<byte[]> next(InputStream in) throws IOException {

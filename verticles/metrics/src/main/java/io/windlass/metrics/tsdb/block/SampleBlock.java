@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /** An immutable file of samples in the format of {@link BlockWriter}. Thread-safe. */
 public final class SampleBlock {
     private static final Logger LOG = LoggerFactory.getLogger(SampleBlock.class);
-    private static final int HEADER_BYTES = 8;
+    static final int HEADER_BYTES = 8;
 
     private final BlockName name;
     private final Path file;
@@ -59,7 +59,7 @@ public final class SampleBlock {
         }
     }
 
-    private boolean hasSoundFrame() {
+    public boolean hasSoundFrame() {
         int footer = map.capacity() - BlockWriter.FOOTER_BYTES;
         long entries = (long) series * BlockWriter.ENTRY_BYTES;
         if (series < 0
@@ -75,7 +75,7 @@ public final class SampleBlock {
     }
 
     /** Whether a reader has found the samples of a series damaged. */
-    boolean isDamaged() {
+    public boolean isDamaged() {
         return isDamaged.get();
     }
 

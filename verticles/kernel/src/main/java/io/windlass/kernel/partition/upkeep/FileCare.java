@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition.upkeep;
 
+import io.windlass.kernel.files.ReplicaKinds;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogReader;
@@ -12,24 +13,23 @@ import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.StoredFileException;
+import io.windlass.kernel.scrub.FileKind;
+import io.windlass.kernel.scrub.Scrub;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the sealed segments of a log, one at a time and at a limited rate: moves old ones to
- * the archive, scrubs all of them regularly, and has damaged ones repaired.
+ * Scrubs the files of a replica, then moves old segments to the archive, one at a time and at a limited rate.
  *
  * <p>A round begins and ends on the partition's loop, and runs on the reader's in between.
  */
-final class SegmentCare {
-    private static final Logger LOG = LoggerFactory.getLogger(SegmentCare.class);
-    private static final long PAUSE_NANOS = 60_000_000_000L;
+final class FileCare {
+    private static final Logger LOG = LoggerFactory.getLogger(FileCare.class);
 
     /** The rest after each byte, which holds the rate below 64 MB/s. */
     private static final long BYTE_NANOS = 16;
@@ -40,15 +40,13 @@ final class SegmentCare {
     private final Consensus consensus;
     private final PartitionObserver observer;
 
-    /** The segments that wait for a repair; every round checks them again. */
-    private final Set<Long> damaged = new TreeSet<>();
+    private Scrub scrub;
 
     private EventLookup lookup;
     private Optional<SegmentScan> open = Optional.empty();
     private long nextRoundNanos = Long.MIN_VALUE;
-    private long nextScrubNanos = Long.MIN_VALUE;
 
-    SegmentCare(
+    FileCare(
             PartitionPorts world,
             Limits.Care limits,
             LogSettings log,
@@ -62,8 +60,14 @@ final class SegmentCare {
     }
 
     /** Lets rounds begin: the partition has recovered. */
-    void begin(EventLookup recovered) {
+    void begin(EventLookup recovered, BiConsumer<FileKind, String> rewrite) {
         lookup = recovered;
+        scrub = new Scrub(
+                world.disk(),
+                world.readerLoop(),
+                ReplicaKinds.ALL,
+                limits.scrubNanos(),
+                new ReplicaRepairs(world, log, consensus, lookup, rewrite, observer));
     }
 
     /** Begins a round if it is time. */
@@ -73,16 +77,15 @@ final class SegmentCare {
             return;
         }
         nextRoundNanos = Long.MAX_VALUE;
-        boolean scrubs = limits.scrubs() && now >= nextScrubNanos;
-        if (scrubs) {
-            nextScrubNanos = now + limits.scrubNanos();
-        }
-        Round round = new Round(lookup.index(), scrubs);
-        round.later(round::begin, 0);
+        Round round = new Round(lookup.index());
+        round.later(() -> scrub.round(now, () -> round.later(round::begin, 0)), 0);
     }
 
     /** Gives up the file in the making. */
     void close() {
+        if (scrub != null) {
+            scrub.close();
+        }
         world.readerLoop().execute(this::closeScan);
     }
 
@@ -100,21 +103,19 @@ final class SegmentCare {
     /** One pass over the sealed segments. */
     private final class Round {
         private final History index;
-        private final boolean scrubs;
+
         private final TreeMap<Long, History.Begin> begins = new TreeMap<>();
         private final ArrayDeque<SealedSegment> left = new ArrayDeque<>();
         private boolean archives = limits.archives();
         private long current;
 
-        Round(History index, boolean scrubs) {
+        Round(History index) {
             this.index = index;
-            this.scrubs = scrubs;
         }
 
         void begin() throws IOException {
             index.begins().forEach(begin -> begins.put(begin.segment(), begin));
-            if (!begins.isEmpty() && (scrubs || archives || !damaged.isEmpty())) {
-                damaged.removeIf(segment -> segment < begins.firstKey());
+            if (!begins.isEmpty() && archives) {
                 left.addAll(SealedSegment.list(world.disk(), log, begins.lastKey() - 1));
             }
             next();
@@ -124,26 +125,17 @@ final class SegmentCare {
             while (!left.isEmpty()) {
                 SealedSegment segment = left.remove();
                 current = segment.first();
-                if (world.disk().isStored(segment.path(log))) {
-                    damaged.remove(current);
-                    continue;
-                }
-                if (!segment.isArchived() && !damaged.contains(current) && isOld(segment)) {
+                if (!segment.isArchived() && !scrub.damaged().contains(segment.path(log)) && isOld(segment)) {
                     archive(segment);
                     return;
                 }
-                if (scrubs || damaged.contains(current)) {
-                    scan(new SegmentScan(world.disk(), log, segment), this::sound);
-                    return;
-                }
             }
-            int count = damaged.size();
-            world.partitionLoop().execute(() -> end(count));
-        }
-
-        private void end(int damagedCount) {
-            observer.segmentsChecked(damagedCount);
-            nextRoundNanos = world.clock().monotonicNanos() + Math.min(PAUSE_NANOS, limits.scrubNanos());
+            int damaged = scrub.damaged().size();
+            long pause = scrub.pauseNanos();
+            world.partitionLoop().execute(() -> {
+                observer.filesChecked(damaged);
+                nextRoundNanos = world.clock().monotonicNanos() + pause;
+            });
         }
 
         /** Judges by the first event after the segment. After a young segment all are young. */
@@ -180,13 +172,6 @@ final class SegmentCare {
             next();
         }
 
-        private void sound() throws IOException {
-            if (damaged.remove(current)) {
-                lookup.reopen(current);
-            }
-            next();
-        }
-
         private void scan(SegmentScan scan, DiskWork then) throws IOException {
             open = Optional.of(scan);
             long before = scan.offset();
@@ -198,19 +183,6 @@ final class SegmentCare {
             }
         }
 
-        private void repair(DamagedLogException found) throws IOException {
-            // Retention may have removed the file while it was read.
-            if (current < log.firstSegment(world.disk())) {
-                next();
-                return;
-            }
-            if (damaged.add(current)) {
-                LOG.error("partition {} has a damaged log: {}", log.partition(), found.damage());
-            }
-            world.partitionLoop()
-                    .execute(() -> consensus.repair(current, isDone -> later(isDone ? this::sound : this::next, 0)));
-        }
-
         void later(DiskWork work, long nanos) {
             world.readerLoop().schedule(() -> attempt(work), nanos);
         }
@@ -220,11 +192,12 @@ final class SegmentCare {
                 work.run();
             } catch (DamagedLogException found) {
                 closeScan();
-                later(() -> repair(found), 0);
+                scrub.report(log.path(current), found.damage());
+                later(this::next, 0);
             } catch (IOException e) {
                 closeScan();
                 archives = false;
-                LOG.warn("partition {} could not check or archive a segment: {}", log.partition(), e.toString());
+                LOG.warn("partition {} could not archive a segment: {}", log.partition(), e.toString());
                 later(this::next, 0);
             }
         }

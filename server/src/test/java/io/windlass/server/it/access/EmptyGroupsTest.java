@@ -1,0 +1,66 @@
+package io.windlass.server.it.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.edge.disk.FileView;
+import io.windlass.server.LocalNode;
+import io.windlass.server.PlacedNodes;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A read creates no group, and gets the answer of an empty one. */
+class EmptyGroupsTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void everyReadIsAnsweredAsByAnEmptyGroup() throws IOException {
+        Map<String, String> before;
+        try (LocalNode node = new LocalNode(directory, List.of("groups.live.partitions=2"))) {
+            before = readAll(node.client());
+            assertEquals(List.of(1), GroupCounts.partitions(new FileView(directory)));
+        }
+        Files.writeString(directory.resolve("groups"), "live=2\nqueue=1\nmetrics=1\n", StandardOpenOption.APPEND);
+        try (LocalNode node = new LocalNode(directory, List.of("groups.live.partitions=2"))) {
+            readAll(node.client()).forEach((path, answer) -> assertEquals(answer, before.get(path), path));
+        }
+    }
+
+    @Test
+    void everyNodeReadsTheFirstWriteOfAnother() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 4, "peers.replicas=3", "systems=wallet,queue")) {
+            List<Client> all =
+                    IntStream.rangeClosed(1, 4).mapToObj(nodes::client).toList();
+            all.forEach(http -> http.get("/v1/topics/first").expect(404));
+            assertEquals(List.of(1), GroupCounts.partitions(new FileView(nodes.data(1))));
+            all.get(0).put("/v1/topics/first", "{}").expect(201);
+            all.forEach(http -> http.get("/v1/topics/first?consistency=strong").expect(200));
+        }
+    }
+
+    /** The status of each GET; the whole body for the systems whose partitions can be set. */
+    private static Map<String, String> readAll(Client http) {
+        Map<String, String> answers = new TreeMap<>();
+        for (DescribedRoute route : DescribedRoute.of(http.get("/openapi.json").json())) {
+            boolean isExact = route.grant().matches("(leaderboards|friends|places|queue):.*");
+            if (route.method().equals("GET") && (isExact || route.grant().matches("(metrics|alerts):.*"))) {
+                Got got = http.get(route.target());
+                answers.put(route.target(), got.status() + (isExact ? got.body() : ""));
+            }
+        }
+        assertTrue(answers.size() > 40, answers::toString);
+        return answers;
+    }
+}
