@@ -56,7 +56,9 @@ class EmptyGroupsTest {
         for (DescribedRoute route : DescribedRoute.of(http.get("/openapi.json").json())) {
             boolean isExact = route.grant().matches("(leaderboards|friends|places|queue):.*");
             if (route.method().equals("GET") && (isExact || route.grant().matches("(metrics|alerts):.*"))) {
-                Got got = http.get(route.target());
+                String groups = http.get("/v1/info").json().path("groups").toString();
+Got got = http.get(route.target());
+assertEquals(groups, http.get("/v1/info").json().path("groups").toString(), route.target() + " " + got.body());
                 answers.put(route.target(), got.status() + (isExact ? got.body() : ""));
             }
         }

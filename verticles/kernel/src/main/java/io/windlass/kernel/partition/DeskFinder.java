@@ -18,4 +18,7 @@ public interface DeskFinder {
      *     started
      */
     void find(Feature<?> feature, Consumer<Optional<OpenDesk>> onDesk);
+
+/** Tells the calling loop whether the group of a feature is yet to be created, which {@link #find} would do. */
+default void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) { onKnown.accept(false); }
 }

@@ -41,7 +41,7 @@ public final class Conversations {
         return new ConversationHandler<>(
                 StreamReader.of(feature, endpoint, service, shared),
                 verb,
-                onDesk -> service.desks().find(feature, onDesk),
+                feature, service.desks(),
                 connections,
                 this,
                 messageBytesMax);

@@ -40,7 +40,13 @@ public final class Desks implements DeskFinder {
         }
     }
 
-    /** Serves a request at the desk of the calling event loop. */
+    @Override public void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) {
+if (!service.isOpen() || service.knows(feature)) { onKnown.accept(false); return; }
+Consumer<Boolean> way = callers.home(onKnown, true);
+groups.founder().unfounded(feature.group()).onComplete(numbers -> way.accept(numbers.failed() || !numbers.result().isEmpty()));
+}
+
+/** Serves a request at the desk of the calling event loop. */
     void ask(Feature<?> feature, Verb.AtDesk<?> verb, Request request, Consumer<Reply> onReply) {
         find(feature, found -> ask(found, verb, request, onReply));
     }

@@ -2,7 +2,6 @@ package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.format.FormatFeature;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Reports a partition's activity to the node that hosts it. Called on the partition's loop. */
@@ -27,9 +26,6 @@ public interface PartitionObserver {
 
     /** A round of the scrub has ended; {@code damaged} files wait for a repair. */
     default void filesChecked(int damaged) {}
-
-    /** The scrub has found damage that only a rebuild from other replicas repairs. Repeated in each round. */
-    default void needsRebuild(IOException damage) {}
 
     /**
      * An archive file with {@code rows} rows up to {@code sequence} was written in {@code nanos}.
@@ -105,4 +101,9 @@ public interface PartitionObserver {
 
     /** The partition has stopped for good. */
     void failed(Throwable cause);
+
+    /** A request was refused since a file cannot be read. The partition serves the others. */
+    default void damaged(IOException cause) {
+        requestFailed(cause);
+    }
 }

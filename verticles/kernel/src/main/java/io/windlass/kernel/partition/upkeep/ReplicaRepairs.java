@@ -52,7 +52,7 @@ record ReplicaRepairs(
                 world.disk().unlink(path);
             }
             case REWRITE -> world.partitionLoop().execute(() -> rewrite.accept(kind, path));
-            default -> world.partitionLoop().execute(() -> observer.needsRebuild(new CorruptFileException(damage)));
+            default -> world.partitionLoop().execute(() -> observer.damaged(new CorruptFileException(damage)));
         }
         then.run();
     }
