@@ -14,6 +14,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
 import io.windlass.kernel.table.RowNotFetchedException;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,10 @@ final class Inquiries {
         private void fetch(List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
             int searched = files;
             files = archivist.files();
-            Archivist.Receiver again = rows -> {
+            Archivist.Receiver again = (rows, unreadable) -> {
+                if (isAnswered) {
+                    return;
+                }
                 goOn();
                 Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
                 if (archivist.files() != searched) {
@@ -132,7 +136,7 @@ final class Inquiries {
         }
 
         private void diskFailed(Throwable cause) {
-            reply(Replies.internalError());
+            reply(cause instanceof IOException ? Reply.of(Unavailable.unreadable(cause)) : Replies.internalError());
             onError.accept(cause);
         }
 

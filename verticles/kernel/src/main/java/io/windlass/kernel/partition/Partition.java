@@ -17,6 +17,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,7 +82,7 @@ public final class Partition implements Consensus.Listener {
         this.hosts = new FeatureStates(features);
         this.tables = hosts.tables();
         this.callbacks = new Callbacks(observer);
-        this.lookup = new EventLookup(consensus, world, reader, hosts, this::giveUp, observer);
+        this.lookup = new EventLookup(consensus, world, reader, hosts, this::notRead, observer);
         this.upkeep = new Upkeep(world, limits, reader, hosts, consensus, observer);
         this.applied = new AppliedLog(number, hosts, lookup, upkeep);
         this.inquiries = new Inquiries(
@@ -90,7 +91,7 @@ public final class Partition implements Consensus.Listener {
                 tables.ageing().committed(),
                 upkeep.archivist(),
                 limits.lookups(),
-                this::giveUp,
+                this::notRead,
                 callbacks);
         this.inbox = new Inbox(limits);
         this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock(), observer);
@@ -98,7 +99,7 @@ public final class Partition implements Consensus.Listener {
         builder = new FrameBuilder(hosts.newCodec(), () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         upkeep.archivist().whenMoved(inbox::forgetNear);
-        this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::giveUp);
+        this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
         this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         this.decided = applied.end();
@@ -362,7 +363,16 @@ public final class Partition implements Consensus.Listener {
         }
     }
 
-    private void giveUp(Throwable cause) {
+    private void notRead(Throwable cause) {
+        if (!(cause instanceof IOException damage)) {
+            giveUp(cause);
+        } else if (phase != Phase.STOPPED) {
+            observer.damaged(damage);
+        }
+    }
+
+    /** Stops the partition and its member of the group. */
+    public void giveUp(Throwable cause) {
         consensus.stop();
         failed(cause);
     }

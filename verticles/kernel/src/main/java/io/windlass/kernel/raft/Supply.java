@@ -5,6 +5,8 @@ import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogFeed.Frames;
 import io.windlass.kernel.ports.StoredFileException;
@@ -95,6 +97,26 @@ final class Supply {
         }
         String member = response.getSender().getId().toString();
         matched.merge(member, response.getLastLogIndex(), Math::max);
+    }
+
+    /**
+     * Tells a member that reports less than it has acknowledged in this term (ACKNOWLEDGED term u32, index u64). The
+     * rejection may just be late, so only the member can tell whether its disk has lost entries.
+     */
+    void remind(AppendEntriesFailureResponse refusal) {
+        String member = refusal.getSender().getId().toString();
+        long index = matched.getOrDefault(member, 0L);
+        if (refusal.getTerm() == term && index >= refusal.getExpectedNextIndex()) {
+            Envelope envelope = new Envelope(Envelope.Kind.ACKNOWLEDGED, self, member);
+            send(member, List.of(envelope.open(12).u32(term).u64(index).toBytes()));
+        }
+    }
+
+    /** Handles an ACKNOWLEDGED message. Only the leader of a later term may have shortened the log. */
+    void requireAcknowledged(Source message, int ownTerm) throws DamagedLogException {
+        if (message.u32() == ownTerm && message.u64() > tail.durableIndex()) {
+            throw new DamagedLogException(library.settings().log().directory(), 0, "acknowledged entries are missing");
+        }
     }
 
     /** Converts a rejection into a success up to the follower's applied index. */

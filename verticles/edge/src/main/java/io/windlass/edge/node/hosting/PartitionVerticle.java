@@ -3,6 +3,7 @@ package io.windlass.edge.node.hosting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.job.DueCommands;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Freshness;
@@ -46,6 +47,7 @@ public final class PartitionVerticle extends VerticleBase {
     private volatile boolean isLocal;
     private volatile List<String> replicas;
     private volatile Consumer<Partition> onCommit = partition -> {};
+    private volatile Optional<String> failure = Optional.empty();
     private boolean isStopping;
 
     /**
@@ -124,9 +126,34 @@ public final class PartitionVerticle extends VerticleBase {
     /** Lets the replica answer reads, since it has caught up. Any thread. */
     public Future<Void> serve() {
         return onLoop(() -> {
-            local(hasReplica);
+            if (failure.isEmpty() || readable().isPresent()) {
+                failure = Optional.empty();
+                local(hasReplica);
+            }
             return Future.succeededFuture();
         });
+    }
+
+    /** Leaves reads to other replicas, if there are any, until {@link #serve}. Called on the partition's loop. */
+    public void standAside(String reason) {
+        failure = Optional.of(reason);
+        local(!hasPeers());
+    }
+
+    /** The reason why the replica here stands aside. Any thread. */
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    /** The answer to all requests while the only replica has stopped. Any thread. */
+    public Optional<Unavailable> outage() {
+        return failure.isEmpty() || hasPeers() || leadership.isHere()
+                ? Optional.empty()
+                : failure.map(reason -> new Unavailable(Unavailable.Reason.NO_LEADER, reason));
+    }
+
+    private boolean hasPeers() {
+        return replicas.stream().anyMatch(node -> !node.equals(settings.raft().node()));
     }
 
     /** Ends the replica, and completes when its files are closed. Any thread. */

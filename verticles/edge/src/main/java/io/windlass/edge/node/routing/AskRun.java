@@ -47,7 +47,11 @@ final class AskRun<S> {
 
     /** Any thread. */
     void start(Freshness freshness) {
-        if (!partition.read(freshness, here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.behind())))) {
+        if (!partition.read(
+                freshness,
+                here -> here.ifPresentOrElse(
+                        this::run,
+                        () -> refuse(partition.outage().map(Reply::of).orElseGet(NodeReplies::behind))))) {
             refuse(NodeReplies.full());
         }
     }

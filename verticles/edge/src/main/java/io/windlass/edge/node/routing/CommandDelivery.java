@@ -280,7 +280,10 @@ final class CommandDelivery {
                 isDoubtful
                         ? new Unavailable(
                                 Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id")
-                        : new Unavailable(Reason.NO_LEADER, "no leader answered in time: send the same request again"));
+                        : partition
+                                .outage()
+                                .orElse(new Unavailable(
+                                        Reason.NO_LEADER, "no leader answered in time: send the same request again")));
         end();
     }
 }
