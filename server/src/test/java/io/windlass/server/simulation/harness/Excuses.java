@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.harness;
 
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
@@ -86,9 +87,7 @@ public final class Excuses {
     }
 
     private static boolean tellsDamage(Throwable cause) {
-        return cause instanceof DamagedLogException
-                || cause instanceof DamagedArchiveException
-                || cause instanceof DamagedSnapshotException;
+        return cause instanceof CorruptFileException;
     }
 
     private boolean isDamage(String what) {
