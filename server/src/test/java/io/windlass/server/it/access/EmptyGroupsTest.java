@@ -57,8 +57,11 @@ class EmptyGroupsTest {
             boolean isExact = route.grant().matches("(leaderboards|friends|places|queue):.*");
             if (route.method().equals("GET") && (isExact || route.grant().matches("(metrics|alerts):.*"))) {
                 String groups = http.get("/v1/info").json().path("groups").toString();
-Got got = http.get(route.target());
-assertEquals(groups, http.get("/v1/info").json().path("groups").toString(), route.target() + " " + got.body());
+                Got got = http.get(route.target());
+                assertEquals(
+                        groups,
+                        http.get("/v1/info").json().path("groups").toString(),
+                        route.target() + " " + got.body());
                 answers.put(route.target(), got.status() + (isExact ? got.body() : ""));
             }
         }

@@ -1,12 +1,9 @@
 package io.windlass.server.simulation.harness;
 
-import io.windlass.kernel.scrub.CorruptFileException;
-import io.windlass.kernel.archive.DamagedArchiveException;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Space;
-import io.windlass.kernel.snapshot.DamagedSnapshotException;
 import java.util.Optional;
 import java.util.TreeSet;
 

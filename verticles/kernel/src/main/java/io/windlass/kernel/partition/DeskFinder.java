@@ -19,6 +19,8 @@ public interface DeskFinder {
      */
     void find(Feature<?> feature, Consumer<Optional<OpenDesk>> onDesk);
 
-/** Tells the calling loop whether the group of a feature is yet to be created, which {@link #find} would do. */
-default void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) { onKnown.accept(false); }
+    /** Tells the calling loop whether the group of a feature is yet to be created, which {@link #find} would do. */
+    default void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) {
+        onKnown.accept(false);
+    }
 }

@@ -1,8 +1,6 @@
 package io.windlass.edge.http.push;
 
 import io.vertx.core.Vertx;
-import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.partition.DeskFinder;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.Connections;
@@ -12,6 +10,8 @@ import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.DeskFinder;
 import io.windlass.kernel.signal.OpenDesk;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +29,13 @@ import java.util.function.Consumer;
 record ConversationHandler<S>(
         StreamReader reader,
         Verb.Converse<S> verb,
-        Feature<S> feature, DeskFinder desks,
+        Feature<S> feature,
+        DeskFinder desks,
         Connections connections,
         Conversations live,
         int messageBytesMax)
         implements HttpHandler {
-private static final long LOOK_MILLIS = 500;
-
+    private static final long LOOK_MILLIS = 500;
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
@@ -46,24 +46,39 @@ private static final long LOOK_MILLIS = 500;
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
         desks.isUnfounded(feature, isUnfounded -> {
-if (!isUnfounded || request.canUpgradeToWebSocket()) { findDesk(request, read); return; }
-request.resume();
-Responder.attempt(request.response(), () -> stream(request, events -> awaitGroup(request, events, read)));
-});
-}
+            if (!isUnfounded || request.canUpgradeToWebSocket()) {
+                findDesk(request, read);
+                return;
+            }
+            request.resume();
+            Responder.attempt(request.response(), () -> stream(request, events -> awaitGroup(request, events, read)));
+        });
+    }
 
-/** A client that can only listen creates no group: its stream is silent until a write has done so. */
-private void awaitGroup(HttpServerRequest request, EventStream events, Request read) {
-Vertx.currentContext().owner().setTimer(LOOK_MILLIS, timer -> desks.isUnfounded(feature, isUnfounded -> {
-Consumer<Optional<OpenDesk>> onDesk = found -> {
-if (!request.response().closed() && !request.response().ended()) { found.ifPresentOrElse(desk -> begin(events, read, desk), () -> awaitGroup(request, events, read)); }
-};
-if (isUnfounded) { onDesk.accept(Optional.empty()); } else { desks.find(feature, onDesk); }
-}));
-}
+    /** A client that can only listen creates no group: its stream is silent until a write has done so. */
+    private void awaitGroup(HttpServerRequest request, EventStream events, Request read) {
+        Vertx.currentContext()
+                .owner()
+                .setTimer(
+                        LOOK_MILLIS,
+                        timer -> desks.isUnfounded(feature, isUnfounded -> {
+                            Consumer<Optional<OpenDesk>> onDesk = found -> {
+                                if (!request.response().closed()
+                                        && !request.response().ended()) {
+                                    found.ifPresentOrElse(
+                                            desk -> begin(events, read, desk), () -> awaitGroup(request, events, read));
+                                }
+                            };
+                            if (isUnfounded) {
+                                onDesk.accept(Optional.empty());
+                            } else {
+                                desks.find(feature, onDesk);
+                            }
+                        }));
+    }
 
-private void findDesk(HttpServerRequest request, Request read) {
-desks.find(feature, desk -> {
+    private void findDesk(HttpServerRequest request, Request read) {
+        desks.find(feature, desk -> {
             request.resume();
             Responder.attempt(request.response(), () -> begin(request, read, desk));
         });
@@ -81,15 +96,18 @@ desks.find(feature, desk -> {
                 LiveConnection client = begin(socket, read, found.get());
                 socket.read(messageBytesMax, message -> client.hear(socket, message));
             });
-        } else { stream(request, events -> begin(events, read, found.get())); }
-}
+        } else {
+            stream(request, events -> begin(events, read, found.get()));
+        }
+    }
 
-private static void stream(HttpServerRequest request, Consumer<EventStream> onOpen) {
-if (request.method().equals(HttpMethod.HEAD)) {
+    private static void stream(HttpServerRequest request, Consumer<EventStream> onOpen) {
+        if (request.method().equals(HttpMethod.HEAD)) {
             request.response().end();
         } else {
             EventStream events = new EventStream(request);
-            events.heartbeat(); onOpen.accept(events);
+            events.heartbeat();
+            onOpen.accept(events);
         }
     }
 

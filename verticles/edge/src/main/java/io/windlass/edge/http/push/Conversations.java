@@ -41,7 +41,8 @@ public final class Conversations {
         return new ConversationHandler<>(
                 StreamReader.of(feature, endpoint, service, shared),
                 verb,
-                feature, service.desks(),
+                feature,
+                service.desks(),
                 connections,
                 this,
                 messageBytesMax);

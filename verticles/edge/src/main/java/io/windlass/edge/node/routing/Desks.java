@@ -40,13 +40,20 @@ public final class Desks implements DeskFinder {
         }
     }
 
-    @Override public void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) {
-if (!service.isOpen() || service.knows(feature)) { onKnown.accept(false); return; }
-Consumer<Boolean> way = callers.home(onKnown, true);
-groups.founder().unfounded(feature.group()).onComplete(numbers -> way.accept(numbers.failed() || !numbers.result().isEmpty()));
-}
+    @Override
+    public void isUnfounded(Feature<?> feature, Consumer<Boolean> onKnown) {
+        if (!service.isOpen() || service.knows(feature)) {
+            onKnown.accept(false);
+            return;
+        }
+        Consumer<Boolean> way = callers.home(onKnown, true);
+        groups.founder()
+                .unfounded(feature.group())
+                .onComplete(numbers ->
+                        way.accept(numbers.failed() || !numbers.result().isEmpty()));
+    }
 
-/** Serves a request at the desk of the calling event loop. */
+    /** Serves a request at the desk of the calling event loop. */
     void ask(Feature<?> feature, Verb.AtDesk<?> verb, Request request, Consumer<Reply> onReply) {
         find(feature, found -> ask(found, verb, request, onReply));
     }
