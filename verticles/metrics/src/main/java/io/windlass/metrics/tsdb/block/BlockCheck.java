@@ -46,7 +46,7 @@ public final class BlockCheck {
                 checksum.reset();
             }
             int length = Math.min(regionEnd - offset, piece.limit() - (offset - start));
-            checksum.update(piece.array(), offset - start, length);
+            checksum.update(piece.slice(offset - start, length));
             offset += length;
             require(offset < regionEnd || (int) checksum.getValue() == expected, "a series");
         }
@@ -65,7 +65,7 @@ public final class BlockCheck {
         require(directory >= offset && directory + length == end, "the footer");
         entries = FileCheck.read(file, directory, (int) length);
         require(
-                footer.getInt() == Hashes.crc32c(entries.array(), 0, entries.limit())
+                footer.getInt() == Hashes.crc32c(entries.array(), entries.arrayOffset(), entries.limit())
                         && footer.getInt() == BlockWriter.MAGIC,
                 "the directory");
     }
