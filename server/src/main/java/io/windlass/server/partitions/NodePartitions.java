@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions of a node, by group. A group is founded when it is needed first, here or on
+ * The partitions of a node, by group. A group is founded by its first write, here or on
  * another node.
  */
 public final class NodePartitions {
@@ -110,6 +110,12 @@ public final class NodePartitions {
     /** Whether all groups that existed at startup have been recovered. Any thread. */
     public boolean isComplete() {
         return isComplete;
+    }
+
+    /** Whether this node knows that a group exists, or is being created. Any thread. */
+    Future<Boolean> has(PartitionGroup group) {
+        boolean isKnown = founded.containsKey(group) || isPlaced(group);
+        return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> counts.isFounded(group), false);
     }
 
     /** Founds a group that a request asks for, by its name, unless that has begun. Any thread. */
@@ -248,6 +254,11 @@ OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
                     .filter(feature -> feature.group().equals(group.name()))
                     .forEach(feature -> service.align(feature, areAlike -> {}));
         }
+    }
+
+    /** Makes the present content of the journals dispensable. Any thread. */
+    public void renewJournals() {
+        context.runOnContext(nothing -> threads.renewJournals());
     }
 
     /** The groups that this node has, in order. Any thread. */

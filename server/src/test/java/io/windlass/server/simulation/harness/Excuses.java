@@ -1,11 +1,9 @@
 package io.windlass.server.simulation.harness;
 
-import io.windlass.kernel.archive.DamagedArchiveException;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Space;
-import io.windlass.kernel.snapshot.DamagedSnapshotException;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -86,9 +84,7 @@ public final class Excuses {
     }
 
     private static boolean tellsDamage(Throwable cause) {
-        return cause instanceof DamagedLogException
-                || cause instanceof DamagedArchiveException
-                || cause instanceof DamagedSnapshotException;
+        return cause instanceof CorruptFileException;
     }
 
     private boolean isDamage(String what) {

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.events.EventLookup;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.upkeep.Archivist;
@@ -64,6 +65,14 @@ final class Inquiries {
      */
     <S> void ask(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
         new Inquiry<>(hosted, question, now, callbacks.safe(onReply)).ask();
+    }
+
+    /** The answer for a position without an event, which a client may have supplied. */
+    static Answer unknown(Feature<?> feature, long sequence, Moment newest) {
+        return new Malformed(
+                Malformed.UNKNOWN_POSITION,
+                "",
+                "there is no event of " + feature.name() + " at " + newest.position(sequence));
     }
 
     /** One question in progress. */
@@ -173,7 +182,7 @@ final class Inquiries {
             long sequence = logged.sequence();
             // Commits continue while a question reads events, so it may see newer sequences.
             if (sequence < 1 || sequence > now.get().sequence()) {
-                reply(Reply.at(unknown(sequence, newest), newest));
+                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
             } else if (mayWait()) {
                 lookup.read(
                         sequence,
@@ -181,7 +190,7 @@ final class Inquiries {
                             goOn();
                             Optional<Event<S>> event = hosted.typed(found);
                             if (event.isEmpty()) {
-                                reply(Reply.at(unknown(sequence, newest), newest));
+                                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
                             } else {
                                 S state = hosted.committed();
                                 attempt(() -> take(logged.reader().read(state, event.get(), moment), newest), Map.of());
@@ -225,15 +234,6 @@ final class Inquiries {
                         },
                         refused -> reply(refused.map(Reply::of).orElseGet(Replies::internalError)));
             }
-        }
-
-        /** The answer for a position without an event, which a client may have supplied. */
-        private Answer unknown(long sequence, Moment newest) {
-            String position = newest.position(sequence);
-            return new Malformed(
-                    Malformed.UNKNOWN_POSITION,
-                    "",
-                    "there is no event of " + hosted.feature().name() + " at " + position);
         }
 
         private void fail(Throwable cause) {

@@ -25,11 +25,8 @@ public interface PartitionObserver {
     /** Old segments could not be removed. A retry follows. */
     default void logNotEnded(Exception why) {}
 
-    /** Sealed segments were looked after; {@code damaged} of them could not be repaired. */
-    default void segmentsChecked(int damaged) {}
-
-    /** The same for the kept files of a log. */
-    default void keptChecked(int damaged) {}
+    /** A round of the scrub has ended; {@code damaged} files wait for a repair. */
+    default void filesChecked(int damaged) {}
 
     /**
      * An archive file with {@code rows} rows up to {@code sequence} was written in {@code nanos}.
