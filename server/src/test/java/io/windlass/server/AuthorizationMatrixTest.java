@@ -115,7 +115,7 @@ class AuthorizationMatrixTest {
                 if (!makesNew(endpoint) && !isChanged) {
                     assertEquals(
                             shape(call(endpoint, Map.of("account_id", "alice"), OTHER, ALL)),
-                            shape(call(endpoint, absent(), OTHER, ALL)),
+                            shape(call(endpoint, absent(endpoint), OTHER, ALL)),
                             endpoint.path());
                 }
             }
@@ -182,7 +182,7 @@ class AuthorizationMatrixTest {
         return Client.send(client, request);
     }
 
-    private static Map<String, String> absent() {
+    private static Map<String, String> absent(Endpoint<?> endpoint) {
         return Map.of(
                 "account_id",
                 "nobody",
@@ -191,7 +191,7 @@ class AuthorizationMatrixTest {
                 "to_account",
                 "noone",
                 "transaction_id",
-                "t-2",
+                endpoint.path().endsWith("/sweep") ? "s-2" : "t-2",
                 "transfer_id",
                 "t-2");
     }

@@ -130,6 +130,12 @@ class ReleasedDataIT {
         for (JsonNode read : answers.get("reads")) {
             String path = read.get(0).asText();
             JsonNode now = kept.apply(path, http.get(path).json());
+            JsonNode cursor = read.get(1).path("next_cursor");
+            if (path.contains("/statement?") && cursor.isTextual()) {
+                // The cursor of a striped account has grown; the released one must lead to the same rows.
+                JsonNode grown = ((ObjectNode) now).replace("next_cursor", cursor);
+                assertEquals(rows(http, path, cursor), rows(http, path, grown), path);
+            }
             checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
         }
         for (JsonNode sent : answers.get("again")) {
@@ -191,5 +197,9 @@ class ReleasedDataIT {
             return known;
         }
         return actual;
+    }
+
+    private static JsonNode rows(Client http, String path, JsonNode cursor) {
+        return http.get(path + "&cursor=" + cursor.asText()).expect(200).json().get("rows");
     }
 }
