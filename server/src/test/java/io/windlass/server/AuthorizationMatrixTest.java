@@ -190,7 +190,8 @@ class AuthorizationMatrixTest {
                 "nobody",
                 "to_account",
                 "noone",
-                "transaction_id", endpoint.path().endsWith("/sweep") ? "s-2" : "t-2",
+                "transaction_id",
+                endpoint.path().endsWith("/sweep") ? "s-2" : "t-2",
                 "transfer_id",
                 "t-2");
     }
