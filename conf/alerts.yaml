@@ -198,6 +198,14 @@ groups:
           summary: "Scheduled backups fail, or old ones cannot be deleted"
           description: "The log of the node that leads partition 1 says why."
 
+      - alert: WindlassLogShippingLags
+        expr: max by (job) (windlass_backup_log_lag_seconds) > 120
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A lost site would lose {{ $value | humanizeDuration }} of money"
+          description: "The log of the node that leads partition 1 says why."
+
       - alert: WindlassArchiveWaits
         expr: min_over_time(windlass_archive_waiting_files[1h]) > 0 and increase(windlass_archive_upload_failures_total[15m]) > 0
         for: 15m

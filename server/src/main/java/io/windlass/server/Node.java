@@ -119,7 +119,9 @@ final class Node {
 
     private List<Feature<?>> features(Features.Maker maker) {
         var payments = config.payments().settings(() -> address);
-        return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
+        return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments)).stream()
+                .<Feature<?>>map(feature -> feature.in(() -> data.incarnation()))
+                .toList();
     }
 
     private NodePartitions partitions(Consumer<String> onDiskFailure) {
@@ -163,7 +165,7 @@ final class Node {
                 .compose(port -> startPeers()
                         .compose(done -> partitions.deploy())
                         .compose(done -> data.complete(partitions.placement()::isReplicated))
-                        .compose(done -> upgrade.atStart(config, partitions, vertx))
+                        .compose(done -> upgrade.atStart(config, partitions, data, vertx))
                         .compose(done -> alignShared())
                         .onSuccess(done -> service.open())
                         .compose(done -> partitions.deployOthers())

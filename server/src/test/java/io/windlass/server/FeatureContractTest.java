@@ -112,6 +112,7 @@ class FeatureContractTest {
     /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
     private static final Set<String> OF_QUEUE = Set.of(
             "TopicPut",
+            "IncarnationBegun",
             "TopicsCopied",
             "CopiesConfirmed",
             "Extended",
@@ -139,6 +140,8 @@ class FeatureContractTest {
     private static final Map<String, String> OF_TESTS = Map.of(
             "MembersPurged",
             "RangeRemovalTest",
+            "SerialsTimed",
+            "SiteLossTest",
             "SharingExpired",
             "FriendshipModelTest",
             "Archived payment",

@@ -1,11 +1,13 @@
 package io.windlass.server.backup;
 
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.files.RelayCalls;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.kernel.backup.BackupProgress;
 import io.windlass.kernel.backup.CopiedPartition;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.server.cli.DataOptions;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.Subcommand;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "backup",
         description = {
-            "Copies the data of a running node or its cluster, or lists or verifies backups.",
+            "Copies the data of a node or its cluster, or lists or verifies backups.",
             "A PLACE is a directory or s3://bucket/prefix. A bucket is a repository, whose backups",
             "share what they have in common; so is a directory that --incremental has begun."
         })
@@ -104,14 +106,18 @@ public final class Backup extends Subcommand {
         if (keep.isPresent() && (keep.get() < 1 || !isRepository)) {
             throw usage("--keep is 1 or more, and needs a repository: a bucket, or --incremental");
         }
-        FileView files = runningNode(place, isRepository);
+        FileView files = dataOfNode(place, isRepository);
         BackupRun.Made made;
-        try {
-            BackupSource source = BackupSource.of(files, stores, RelayCalls.of(files.root()));
+        try (FileDisk stopped = files.isInUse() ? null : FileDisk.open(files.root())) {
+            BackupSource source = stopped == null
+                    ? BackupSource.of(files, stores, RelayCalls.of(files.root()))
+                    : BackupSource.ofStopped(stopped, stores);
             source.silent()
                     .forEach(node -> terminal().err().println("node " + node + " does not answer, and is left out"));
             BackupRun run = new BackupRun(source, progress(bar()));
             made = isRepository ? add(run, new Repository(stores.at(place))) : run.to(Path.of(place));
+        } catch (DamagedLogException damage) {
+            throw new VerbFailure(ExitCode.UNSOUND, damage.getMessage());
         } catch (VerbFailure | SettingsException refusal) {
             throw refusal;
         } catch (IOException | RuntimeException e) {
@@ -130,16 +136,12 @@ public final class Backup extends Subcommand {
         return (partition, frames, of) -> bar.show("partition " + partition, frames, of);
     }
 
-    private FileView runningNode(String place, boolean isRepository) throws IOException {
+    private FileView dataOfNode(String place, boolean isRepository) throws IOException {
         FileView files = new FileView(data.directory(terminal()));
         if (BackupSource.partitions(files).isEmpty()) {
             throw usage(files.root() + " is no data directory of a node");
         }
-        if (!files.isInUse()) {
-            throw usage("no node runs on "
-                    + files.root()
-                    + ": while it is stopped, the directory itself can be copied (cp -a)");
-        }
+
         if (!StorePlaces.isBucket(place) && Path.of(place).startsWith(files.root())) {
             throw usage(place + " is inside of the data directory " + files.root());
         }
@@ -193,11 +195,19 @@ public final class Backup extends Subcommand {
             try {
                 StoredBackup backup = repository.open(one);
                 row.put("cluster", backup.cluster()).mergeIn(contents(backup.manifest()));
+                BackupManifest shipped = ShippedLog.of(backup).tail().manifest();
+                if (!shipped.files().isEmpty()) {
+                    row.put("shipped_until", shipped.moment()).put("shipped_positions", shipped.positions());
+                }
             } catch (VerbFailure damage) {
                 row.put("whole", false);
                 terminal().err().println(damage.getMessage());
             }
-            table.add(one, row.getValue("cluster"), row.getValue("bytes"), row.getValue("moment"));
+            table.add(
+                    one,
+                    row.getValue("cluster"),
+                    row.getValue("bytes"),
+                    row.getValue("shipped_until", row.getValue("moment")));
             if (isJson()) {
                 print(row);
             }
@@ -232,7 +242,9 @@ public final class Backup extends Subcommand {
     private List<String> verify(Repository repository, String one, RepositoryCheck check) throws IOException {
         try {
             StoredBackup backup = repository.open(one);
-            List<String> damage = check.damage(backup);
+            List<String> damage = new ArrayList<>(check.damage(backup));
+            damage.addAll(
+                    new RepositoryCheck(bar()).damage(ShippedLog.of(backup).tail()));
             print(new JsonObject()
                     .put("whole", damage.isEmpty())
                     .mergeIn(contents(backup.manifest()))

@@ -38,8 +38,12 @@ import java.util.stream.Collectors;
  * @param positions of the newest events, by partition
  * @param files all files but the manifest
  * @param stored the additions for a repository
+ * @param isExact see {@link BackupSource#isExact}
  */
-record BackupManifest(String moment, String positions, List<Written> files, Optional<Stored> stored) {
+record BackupManifest(String moment, String positions, List<Written> files, Optional<Stored> stored, boolean isExact) {
+    /** The suffix of the positions of logs that need no cut. */
+    private static final String EXACT = " exact";
+
     static final String NAME = Restore.MANIFEST;
     private static final String FORMAT = "windlass-backup ";
     private static final String VERSION = "1";
@@ -56,7 +60,16 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
 
     /** The manifest of a directory. */
     BackupManifest(String moment, String positions, List<Written> files) {
-        this(moment, positions, files, Optional.empty());
+        this(moment, positions, files, Optional.empty(), false);
+    }
+
+    BackupManifest exactIf(boolean isSo) {
+        return new BackupManifest(moment, positions, files, stored, isSo);
+    }
+
+    /** The manifest for a repository. */
+    BackupManifest with(Stored more) {
+        return new BackupManifest(moment, positions, files, Optional.of(more), isExact);
     }
 
     /** The manifest of {@code files}, whose partitions have these last events. */
@@ -89,7 +102,7 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
     byte[] encode() {
         StringBuilder text = new StringBuilder(FORMAT + (stored.isEmpty() ? VERSION : STORED_VERSION) + "\n");
         text.append("moment ").append(moment).append('\n');
-        text.append("positions ").append(positions).append('\n');
+        text.append("positions ").append(positions).append(isExact ? EXACT : "").append('\n');
         stored.ifPresent(more -> text.append("cluster ").append(more.cluster()).append('\n'));
         for (Written file : files) {
             FileSum.Value sum = file.sum();
@@ -136,9 +149,10 @@ record BackupManifest(String moment, String positions, List<Written> files, Opti
         }
         return new BackupManifest(
                 value(lines.get(1)),
-                value(lines.get(2)),
+                value(lines.get(2)).replace(EXACT, ""),
                 List.copyOf(files),
-                isStored ? Optional.of(new Stored(value(lines.get(3)), chunks)) : Optional.empty());
+                isStored ? Optional.of(new Stored(value(lines.get(3)), chunks)) : Optional.empty(),
+                lines.get(2).endsWith(EXACT));
     }
 
     private static String value(String line) {

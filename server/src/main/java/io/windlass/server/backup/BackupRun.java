@@ -92,9 +92,9 @@ record BackupRun(BackupSource source, BackupProgress progress) {
         }
     }
 
-    private static BackupManifest manifest(DirectoryCopy.Copied copied, List<Written> files) {
+    private BackupManifest manifest(DirectoryCopy.Copied copied, List<Written> files) {
         SortedMap<Integer, Long> sequences = new TreeMap<>();
         copied.partitions().forEach(part -> sequences.put(part.partition(), part.sequence()));
-        return BackupManifest.of(copied.timeNanos(), sequences, files);
+        return BackupManifest.of(copied.timeNanos(), sequences, files).exactIf(source.isExact());
     }
 }

@@ -1,12 +1,15 @@
 package io.windlass.server.backup;
 
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.files.FileCalls;
+import io.windlass.edge.files.RelayCalls;
 import io.windlass.edge.files.RemoteDisk;
 import io.windlass.edge.locations.TrailCopy;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.store.StoredView;
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -37,6 +40,7 @@ final class BackupSource implements ReadableDisk {
     private final List<String> silent = new ArrayList<>();
     private final Holders holders;
     private byte[] groups = {};
+    private boolean isExact;
 
     private BackupSource(FileView files, ObjectStores stores) {
         this.files = files;
@@ -59,6 +63,22 @@ final class BackupSource implements ReadableDisk {
             source.holders.choose(partition);
         }
         return source;
+    }
+
+    /** The files of a stopped node, whose directory the caller has locked. */
+    static BackupSource ofStopped(FileDisk disk, ObjectStores stores) throws IOException {
+        if (JournalReplay.isNeeded(disk)) {
+            JournalReplay.run(disk);
+        }
+        BackupSource source = of(new FileView(disk.root()), stores, Optional.empty());
+        source.holders.takeWhole(disk);
+        source.isExact = RelayCalls.of(disk.root()).isEmpty();
+        return source;
+    }
+
+    /** Whether the logs fit together as they are, since no other node wrote to them and none grows. */
+    boolean isExact() {
+        return isExact;
     }
 
     /** The partitions that a data directory names. */

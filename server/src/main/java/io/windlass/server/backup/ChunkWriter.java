@@ -91,11 +91,7 @@ final class ChunkWriter implements CopyTarget {
     /** Writes the last chunk and then the manifest, with which the backup exists. */
     BackupManifest publish(String id, String cluster, BackupManifest plain) throws IOException {
         flush();
-        BackupManifest manifest = new BackupManifest(
-                plain.moment(),
-                plain.positions(),
-                plain.files(),
-                Optional.of(new BackupManifest.Stored(cluster, chunks)));
+        BackupManifest manifest = plain.with(new BackupManifest.Stored(cluster, chunks));
         lease.check();
         repository.publish(id, manifest);
         try {

@@ -3,8 +3,13 @@ package io.windlass.server.backup;
 import io.windlass.edge.files.RemoteDisk;
 import io.windlass.kernel.backup.CatchUp;
 import io.windlass.kernel.log.CommitHint;
+import io.windlass.kernel.log.LogEnd;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.placement.PlacementFile;
+import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import java.io.IOException;
@@ -28,6 +33,7 @@ final class Holders implements CatchUp {
     private final List<RemoteDisk> others;
     private final List<String> silent;
     private final Map<Integer, List<ReadableDisk>> holders = new HashMap<>();
+    private final Map<Integer, Long> ends = new HashMap<>();
     private final SortedMap<Integer, ReadableDisk> chosen = new TreeMap<>();
 
     /**
@@ -70,6 +76,25 @@ final class Holders implements CatchUp {
         }
         if (!reaches(own, partition, committed, PATIENCE)) {
             throw new IOException("the replica of partition " + partition + " has fallen behind the others: try again");
+        }
+    }
+
+    @Override
+    public long end(ReadableDisk disk, LogSettings log) throws IOException {
+        return Math.max(ends.getOrDefault(log.partition(), 0L), hint(disk, log.partition()));
+    }
+
+    /** Takes the logs of a stopped node to their last frames, since any of them may have been acknowledged. */
+    void takeWhole(Disk disk) throws IOException {
+        for (LogSettings log : logs()) {
+            long end = LogEnd.lastIndex(disk, log);
+            if (end == 0 && PlacementFile.load(disk).of(log.partition()).isPresent()) {
+                throw new VerbFailure(
+                        ExitCode.USAGE,
+                        "this node has no replica of partition " + log.partition()
+                                + ": start it and a node that has one, and back up while they run");
+            }
+            ends.put(log.partition(), end);
         }
     }
 

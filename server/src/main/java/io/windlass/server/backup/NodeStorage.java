@@ -36,7 +36,8 @@ public final class NodeStorage {
     private final Optional<PeerFiles> peers;
     private final ArchiveMover mover;
     private final BackupSchedule schedule;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("storage"));
+    private final LogShipper shipper;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, Daemons.named("storage"));
 
     /**
      * @param isInCharge whether this node makes the cluster's scheduled backups now; any thread
@@ -54,12 +55,10 @@ public final class NodeStorage {
         this.peers = network.map(
                 others -> new PeerFiles(others.calls(PeerLink.FILES), others.others(), files, disk.waiting()));
         this.mover = new ArchiveMover(config, disk);
-        this.schedule = new BackupSchedule(
-                store.schedule(),
-                store.stores(),
-                () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls)),
-                isInCharge,
-                System::currentTimeMillis);
+        BackupSchedule.Sources sources = () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls));
+        this.shipper = new LogShipper(store, sources, isInCharge);
+        this.schedule =
+                new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, System::currentTimeMillis);
     }
 
     /** The data directory as partitions use it. */
@@ -69,6 +68,7 @@ public final class NodeStorage {
 
     public void register(MeterRegistry registry) {
         schedule.register(registry);
+        shipper.register(registry);
         mover.register(registry);
     }
 
@@ -76,6 +76,9 @@ public final class NodeStorage {
     public Future<Void> start(Vertx vertx) {
         if (config.store().schedule().isPresent()) {
             repeat(schedule::look, LOOK_SECONDS);
+        }
+        if (config.store().shippingSeconds() > 0) {
+            repeat(shipper::look, config.store().shippingSeconds());
         }
         if (config.store().archive().isPresent()) {
             repeat(() -> mover.move(threads::isShutdown), OFFLOAD_SECONDS);

@@ -34,6 +34,8 @@ record Repository(ObjectStore store) {
     /** A chunk, or the draft of one that a crash has left in a directory. */
     private static final Pattern CHUNK = Pattern.compile("chunks/([0-9a-f]{64})(\\.[0-9]+\\.draft)?");
 
+    private static final Pattern SHIPPED = Pattern.compile("logs/([0-9]{8}T[0-9]{9}Z-[0-9a-f]{4})/.+");
+
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -167,6 +169,13 @@ record Repository(ObjectStore store) {
             store.list(CHUNKS, object -> {
                 Matcher name = CHUNK.matcher(object.key());
                 if (name.matches() && (name.group(2) != null || !needed.contains(mark(name.group(1))))) {
+                    unused.add(object.key());
+                }
+            });
+            List<String> ids = ids();
+            store.list(ShippedLog.FOLDER, object -> {
+                Matcher name = SHIPPED.matcher(object.key());
+                if (name.matches() && !ids.contains(name.group(1))) {
                     unused.add(object.key());
                 }
             });

@@ -29,7 +29,7 @@ final class RepositoryCheck {
             for (StoredChunk chunk : backup.chunks().get(file.path())) {
                 try {
                     if (!sound.contains(Repository.mark(chunk.sha256()))) {
-                        chunk.get(backup.store(), Repository.CHUNKS);
+                        chunk.get(backup.store(), backup.folder());
                         sound.add(Repository.mark(chunk.sha256()));
                     }
                 } catch (DamagedObjectException damage) {

@@ -52,6 +52,12 @@ public final class RestoreCommand extends Subcommand {
             description = "wallet, payments, hotels, keys and webhooks" + " as of a time like 2026-11-22T09:00:00Z")
     private Optional<String> time = Optional.empty();
 
+    @Option(names = "--drill", description = "a node on this copy runs alone and sends nothing out")
+    private boolean isDrill;
+
+    @Option(names = "--no-log", description = "leaves out the log that was shipped after the backup")
+    private boolean isWithoutLog;
+
     @Mixin
     private DataOptions data;
 
@@ -97,14 +103,20 @@ public final class RestoreCommand extends Subcommand {
         }
         BackupManifest manifest = new BackupCheck(place, bar()).run();
         refuseIfAfter(until, Instant.parse(manifest.moment()));
-        return new RestoreRun(manifest, new FileView(place), bar()).into(target, until);
+        return new RestoreRun(manifest, new FileView(place), Optional.empty(), isDrill, bar()).into(target, until);
     }
 
     private JsonObject fromRepository(Repository repository, Optional<Instant> until, NewDirectory target)
             throws IOException {
         StoredBackup backup = repository.open(id.isPresent() ? id.get() : choose(repository, until));
-        refuseIfAfter(until, end(backup));
-        return new RestoreRun(backup.manifest(), backup, bar())
+        Optional<ShippedLog> shipped = Optional.empty();
+        Instant end = end(backup);
+        if (!isWithoutLog && until.orElse(Instant.MAX).isAfter(end)) {
+            shipped = Optional.of(ShippedLog.of(backup));
+            end = end(shipped.get().tail());
+        }
+        refuseIfAfter(until, end);
+        return new RestoreRun(backup.manifest(), backup, shipped, isDrill, bar())
                 .into(target, until)
                 .put("id", backup.id());
     }

@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.edge.disk.NewDirectory;
 import io.windlass.edge.disk.NewDirectory.Written;
 import io.windlass.edge.store.DamagedObjectException;
+import io.windlass.kernel.backup.CausalCut;
 import io.windlass.kernel.backup.ConsistentCut;
 import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.ports.DiskReader;
@@ -11,42 +12,55 @@ import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.progress.ProgressBar;
 import io.windlass.server.systems.ReplayedFeatures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Copies a backup into a data directory. The partitions of money end at a {@link ConsistentCut};
- * all other files are as the backup has them.
+ * Copies a backup into a data directory. The logs of each group end where they fit together; all other files are as
+ * the backup has them.
  *
  * @param backup the files that {@code manifest} lists
+ * @param shipped the same with the log that was shipped after it, if that is wanted
  */
-record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar) {
+record RestoreRun(
+        BackupManifest manifest, ReadableDisk backup, Optional<ShippedLog> shipped, boolean isDrill, ProgressBar bar) {
     private static final int BLOCK_BYTES = 1 << 20;
 
     /** Fills and publishes {@code target}, and returns the summary. */
     JsonObject into(NewDirectory target, Optional<Instant> until) throws IOException {
-        SortedMap<Integer, Long> sequences = manifest.sequences();
-        List<Moment> shortened = cut(until).stream()
-                .filter(last -> last.sequence() < sequences.get(last.partition()))
-                .toList();
-        copyWhole(shortened, target);
+        ReadableDisk logs = shipped.isPresent() ? shipped.get() : backup;
+        BackupManifest newest = shipped.map(log -> log.tail().manifest()).orElse(manifest);
+        SortedMap<Integer, Long> sequences = newest.sequences();
         long dropped = 0;
-        for (Moment last : shortened) {
-            new DirectoryCopy(backup, target, Backup.progress(bar))
-                    .copyUpTo(PartitionFiles.log(last.partition()), last.sequence());
-            dropped += sequences.put(last.partition(), last.sequence()) - last.sequence();
+        for (GroupKind group : GroupKind.values()) {
+            for (Moment last : cut(group, logs, until)) {
+                dropped += sequences.put(last.partition(), last.sequence()) - last.sequence();
+            }
         }
-        Instant moment = until.orElse(Instant.parse(manifest.moment()));
+        SortedMap<Integer, Long> moved = new TreeMap<>(sequences);
+        manifest.sequences().forEach(moved::remove);
+        copyWhole(moved.keySet(), target);
+        for (int partition : moved.keySet()) {
+            new DirectoryCopy(logs, target, Backup.progress(bar))
+                    .copyUpTo(PartitionFiles.log(partition), moved.get(partition));
+        }
+        if (isDrill) {
+            target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.DRILL));
+        }
+        Instant moment = until.orElse(Instant.parse(newest.moment()));
         BackupManifest restored = BackupManifest.of(nanos(moment), sequences, target.written());
         // With the manifest, the first start begins a new cluster.
         target.append(BackupManifest.NAME, ByteBuffer.wrap(restored.encode()));
@@ -59,18 +73,22 @@ record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar)
                 .put("dropped_events", dropped);
     }
 
-    private List<Moment> cut(Optional<Instant> until) throws IOException {
-        List<Integer> money = BackupSource.partitions(backup).stream()
-                .filter(partition -> GroupKind.having(partition) == GroupKind.MONEY)
+    /** The last events of a group; none if its logs are taken whole. */
+    private List<Moment> cut(GroupKind group, ReadableDisk disk, Optional<Instant> until) throws IOException {
+        var logs = BackupSource.partitions(disk).stream()
+                .filter(partition -> GroupKind.having(partition) == group)
+                .map(PartitionFiles::log)
                 .toList();
-        if (money.size() == 1 && until.isEmpty()) {
+        boolean isMoney = group == GroupKind.MONEY;
+        if (isMoney ? logs.size() == 1 && until.isEmpty() : logs.size() <= 1 || manifest.isExact()) {
             return List.of();
         }
+        var features = ReplayedFeatures.of(disk).get(logs.get(0).partition());
+        if (!isMoney) {
+            return CausalCut.find(disk, logs, features, nanos(Instant.parse(manifest.moment())));
+        }
         List<Moment> cut = new ConsistentCut(
-                        backup,
-                        money.stream().map(PartitionFiles::log).toList(),
-                        ReplayedFeatures.of(backup).get(money.get(0)),
-                        (partition, frames, of) -> bar.show("replay " + partition, frames, of))
+                        disk, logs, features, (partition, frames, of) -> bar.show("replay " + partition, frames, of))
                 .upTo(until.map(RestoreRun::nanos).orElse(Long.MAX_VALUE));
         for (Moment last : cut) {
             if (last.sequence() == 0 && manifest.sequences().get(last.partition()) > 0) {
@@ -82,9 +100,9 @@ record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar)
         return cut;
     }
 
-    private void copyWhole(List<Moment> shortened, NewDirectory target) throws IOException {
-        List<String> left = shortened.stream()
-                .map(last -> PartitionFiles.log(last.partition()).directory() + "/")
+    private void copyWhole(Set<Integer> moved, NewDirectory target) throws IOException {
+        List<String> left = moved.stream()
+                .map(partition -> PartitionFiles.log(partition).directory() + "/")
                 .toList();
         List<Written> files = manifest.files().stream()
                 .filter(file -> left.stream().noneMatch(file.path()::startsWith))

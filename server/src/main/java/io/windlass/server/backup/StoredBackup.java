@@ -13,7 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A backup in a repository, read as a data directory. Every read verifies its chunks. */
-record StoredBackup(ObjectStore store, String id, BackupManifest manifest) implements ReadableDisk {
+record StoredBackup(ObjectStore store, String id, BackupManifest manifest, String folder) implements ReadableDisk {
+    StoredBackup(ObjectStore store, String id, BackupManifest manifest) {
+        this(store, id, manifest, Repository.CHUNKS);
+    }
+
     /** The id of the cluster that it is of. */
     String cluster() {
         return manifest.stored().orElseThrow().cluster();
@@ -49,6 +53,6 @@ record StoredBackup(ObjectStore store, String id, BackupManifest manifest) imple
         if (!chunks().containsKey(path)) {
             throw new NoSuchFileException(path);
         }
-        return ChunkedFile.waiting(store, Repository.CHUNKS, chunks().get(path));
+        return ChunkedFile.waiting(store, folder, chunks().get(path));
     }
 }

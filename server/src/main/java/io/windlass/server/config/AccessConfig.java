@@ -1,6 +1,7 @@
 package io.windlass.server.config;
 
 import io.windlass.edge.access.JwtSettings;
+import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -25,7 +26,9 @@ public record AccessConfig(Optional<JwtSettings> jwt, boolean isLegacy, EgressSe
             case "off", "false" -> false;
             default -> throw new SettingsException("access.legacy is auto or off");
         };
-        return new AccessConfig(jwt(settings), isLegacy, OutboundConfig.of(settings, isLocal));
+        EgressSettings egress = OutboundConfig.of(settings, isLocal);
+        return new AccessConfig(
+                jwt(settings), isLegacy, counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress);
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

@@ -23,6 +23,9 @@ public final class GroupCounts {
     /** The second line of a new file, which the first two releases did not write. */
     private static final String OWNER = "# tenant 0 owns the node\n";
 
+    /** The line that marks the data of a drill, and so its backups too. */
+    public static final String DRILL = "# drill: sends nothing out\n";
+
     private final Disk disk;
 
     public GroupCounts(Disk disk) {
@@ -70,6 +73,11 @@ public final class GroupCounts {
     boolean hasNoOwner() throws IOException {
         String text = text(disk);
         return !text.isEmpty() && !text.contains(OWNER);
+    }
+
+    /** Whether {@code windlass restore --drill} has filled this data directory. */
+    public boolean isDrill() throws IOException {
+        return text(disk).contains(DRILL);
     }
 
     /** Whether a group has been founded here. */

@@ -71,7 +71,8 @@ public record NodeConfig(
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
 
-    public static NodeConfig of(Settings settings, GroupCounts counts) throws IOException {
+    public static NodeConfig of(Settings given, GroupCounts counts) throws IOException {
+        Settings settings = counts.isDrill() ? given.isolated() : given;
         Systems systems = Systems.of(settings);
         Groups groups = Groups.of(settings, counts, systems);
         int partitions = groups.money().partitions();

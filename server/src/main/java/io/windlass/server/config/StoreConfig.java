@@ -15,11 +15,18 @@ import java.util.Optional;
  * @param archive the place to which the archive moves, if it does
  * @param cacheBytes the limit of the cache of what is read from there
  * @param schedule empty if no backups are scheduled
+ * @param shippingSeconds the pause between two shipments of the log of money; 0 for none
  * @param stores opens any place
  */
-public record StoreConfig(Optional<String> archive, long cacheBytes, Optional<Schedule> schedule, ObjectStores stores) {
+public record StoreConfig(
+        Optional<String> archive,
+        long cacheBytes,
+        Optional<Schedule> schedule,
+        int shippingSeconds,
+        ObjectStores stores) {
     private static final long CACHE_BYTES_MIN = 64L << 20;
     private static final int MINUTES_MAX = 366 * 24 * 60;
+    private static final int SHIPPING_SECONDS_MAX = 60;
     private static final int KEEP_MAX = 100_000;
 
     /**
@@ -38,12 +45,18 @@ public record StoreConfig(Optional<String> archive, long cacheBytes, Optional<Sc
         }
         int minutes = settings.number(Setting.BACKUP_MINUTES, 0, MINUTES_MAX);
         int keep = settings.number(Setting.BACKUP_KEEP, 0, KEEP_MAX);
+        int shipping = settings.number(Setting.BACKUP_LOG_SECONDS, 0, SHIPPING_SECONDS_MAX);
+        if (shipping > 0 && (minutes == 0 || settings.isDefault(Setting.BACKUP_TO))) {
+            throw new SettingsException(
+                    "backup.log.seconds continues scheduled backups: set backup.to and backup.minutes");
+        }
         return new StoreConfig(
                 archive,
                 cache,
                 place(settings, Setting.BACKUP_TO, variables)
                         .filter(any -> minutes > 0)
                         .map(place -> new Schedule(place, Duration.ofMinutes(minutes), keep)),
+                shipping,
                 new StorePlaces(() -> settings, variables));
     }
 

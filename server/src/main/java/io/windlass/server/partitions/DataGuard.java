@@ -7,6 +7,8 @@ import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.raft.replica.ReplicaGroup;
+import io.windlass.server.config.GroupCounts;
 import io.windlass.server.replica.ReplicaStatus;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,8 @@ public final class DataGuard {
     private final Consumer<String> onMistake;
 
     private volatile boolean isRestoring;
+    private volatile boolean hasRestored;
+    private volatile boolean isDrill;
     private volatile boolean isComplete;
     private volatile String clusterId = "";
     private List<ReplicaStatus> lastStandings = List.of();
@@ -75,6 +79,11 @@ public final class DataGuard {
         return vertx.executeBlocking(() -> {
                     Restore.begin(disk, entropy, node);
                     isRestoring = Restore.isUnderWay(disk);
+                    hasRestored = isRestoring;
+                    isDrill = new GroupCounts(disk).isDrill();
+                    if (isDrill) {
+                        LOG.warn("this data directory is a drill: the node runs alone and sends nothing out");
+                    }
                     return Restore.cluster(disk);
                 })
                 .onSuccess(id -> {
@@ -108,6 +117,9 @@ public final class DataGuard {
 
     /** Writes its members of {@code GET /v1/info}. */
     public void write(DocumentWriter out) {
+        if (isDrill) {
+            out.flag("drill", true);
+        }
         peers.ifPresent(network -> {
             out.text("cluster_id", network.ownData());
             long ahead = network.clocks().ahead(node);
@@ -118,6 +130,16 @@ public final class DataGuard {
     /** The id of the cluster, also of a single node; empty until it has data. */
     public String clusterId() {
         return peers.map(PeerNetwork::ownData).orElse(clusterId);
+    }
+
+    /** See {@link ReplicaGroup#incarnation}. Any thread. */
+    public int incarnation() {
+        return ReplicaGroup.incarnation(clusterId());
+    }
+
+    /** Whether this start has begun a cluster from a backup. */
+    boolean hasRestored() {
+        return hasRestored;
     }
 
     private void tell(String id) {

@@ -35,9 +35,10 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
      * Raises the format where no operator has to agree: to the newest for new data, and otherwise to the oldest that
      * this build writes. Completes when the cluster writes at least that.
      */
-    public Future<Void> atStart(NodeConfig config, NodePartitions partitions, Vertx vertx) {
+    public Future<Void> atStart(NodeConfig config, NodePartitions partitions, DataGuard data, Vertx vertx) {
         boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
-        Future<Void> begun = isTracked && isNew(partitions) ? raiseNewData(vertx) : Future.succeededFuture();
+        boolean isNewCluster = (isTracked && isNew(partitions)) || (peers.isPresent() && data.hasRestored());
+        Future<Void> begun = isNewCluster ? raiseNewData(vertx) : Future.succeededFuture();
         long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
         return begun.compose(done -> Future.<Void>future(raised -> raiseOldData(vertx, raised)))
                 .onComplete(done -> vertx.cancelTimer(warning));

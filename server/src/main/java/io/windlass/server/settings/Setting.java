@@ -118,6 +118,7 @@ public enum Setting {
     BACKUP_TO("", Kind.PATH),
     BACKUP_MINUTES("1440"),
     BACKUP_KEEP("7"),
+    BACKUP_LOG_SECONDS("0"),
     S3_ENDPOINT(""),
     S3_REGION(""),
     S3_ADDRESSING("auto"),

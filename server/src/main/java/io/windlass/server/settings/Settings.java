@@ -9,6 +9,9 @@ import java.util.StringJoiner;
 
 /** The values in effect. Immutable. */
 public final class Settings {
+    private static final String OUTSIDE = "(peers|directory|kafka|redis|backup|metrics.forward)[.].*|.*[.]backend"
+            + "|(wallet|wallet.events|friends.history|metrics.kafka).topic|log.archive.store|queue.advertised|http.url";
+
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
 
     /** These values, and the defaults of all others. */
@@ -16,6 +19,13 @@ public final class Settings {
         for (Setting setting : Setting.values()) {
             values.put(setting, set.getOrDefault(setting, setting.defaultValue()));
         }
+    }
+
+    /** A copy without peers, stores and engines: all that a node reaches otherwise than by its checked way out. */
+    public Settings isolated() {
+        Map<Setting, String> kept = new EnumMap<>(values);
+        kept.keySet().removeIf(setting -> setting.key().matches(OUTSIDE));
+        return new Settings(kept);
     }
 
     /** A value as text. */

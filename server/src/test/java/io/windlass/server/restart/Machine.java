@@ -46,6 +46,8 @@ public final class Machine implements PartitionObserver {
     private Partition partition;
     private SharedTable shared;
     private int segmentBytes = SEGMENT_BYTES;
+    private int number = 1;
+    private long skewNanos;
     private long readerNanos;
     private Headroom headroom = Headroom.ample("");
     private long mostMemory;
@@ -78,6 +80,17 @@ public final class Machine implements PartitionObserver {
         return this;
     }
 
+    /** Starts one of several partitions on a disk, with a clock that is off, and does not wait for it. */
+    Machine startAs(int partitionNumber, VirtualTime shared, long clockSkewNanos) {
+        number = partitionNumber;
+        skewNanos = clockSkewNanos;
+        return join(shared, ReplicaLink.NONE, "1", List.of("1"));
+    }
+
+    LogSettings log() {
+        return new LogSettings("partitions/" + number, number, segmentBytes, segmentBytes / 8, segmentBytes / 4);
+    }
+
     /** Starts a process that is one node of a group, and does not wait for it. */
     Machine join(VirtualTime shared, ReplicaLink link, String node, List<String> nodes) {
         time = shared;
@@ -100,10 +113,11 @@ public final class Machine implements PartitionObserver {
 
     private void start(ReplicaLink link, String node, List<String> nodes) {
         Loop reader = time.slow(readerNanos);
-        PartitionPorts world = new PartitionPorts(disk, time, random::nextLong, time, time, reader, link);
-        LogSettings log = new LogSettings("partitions/1", 1, segmentBytes, segmentBytes / 8, segmentBytes / 4);
+        PartitionPorts world =
+                new PartitionPorts(disk, time.skewed(skewNanos), random::nextLong, time, time, reader, link);
+        LogSettings log = log();
         partition = new Partition(
-                1,
+                number,
                 features,
                 world,
                 new RaftConsensus(world, new RaftSettings(node, nodes, log, 40)),
@@ -340,7 +354,7 @@ public final class Machine implements PartitionObserver {
         failed = true;
     }
 
-    private <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply) {
+    <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply) {
         partition.submit(feature, command, onReply);
         time.execute(partition::tick);
     }

@@ -90,4 +90,19 @@ final class VirtualTime implements Loop, Clock {
     void clear() {
         tasks.clear();
     }
+
+    /** A view of this clock whose date is ahead by {@code nanos}. */
+    Clock skewed(long nanos) {
+        return new Clock() {
+            @Override
+            public long epochNanos() {
+                return VirtualTime.this.epochNanos() + nanos;
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return now;
+            }
+        };
+    }
 }

@@ -41,7 +41,7 @@ class BackupRefusedIT {
             BackupProcess.copy(data, place.resolve("damaged")).refused(3, "partitions/1/replica");
             server.kill();
         }
-        BackupProcess.copy(data, place.resolve("stopped")).refused(2, "no node runs");
+        BackupProcess.copy(data, place.resolve("stopped")).refused(3, "partitions/1/replica");
         assertEquals(List.of("backup", "data", "half~new", "there"), names());
     }
 

@@ -6,7 +6,6 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
-public final class FriendsFeature implements Feature<Friends> {
+public final class FriendsFeature implements FriendsCauses {
     static final String NAME = "friends";
 
     private final LiveRules rules;

@@ -1,6 +1,8 @@
 package io.windlass.features.leaderboard;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.SpreadCauses;
+import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
@@ -18,5 +20,10 @@ interface WinnersDueWork extends Feature<Leaderboards> {
     @Override
     default List<Effect<Leaderboards>> effects(Leaderboards committed, Deadlines deadlines) {
         return committed.winners().effects(deadlines);
+    }
+
+    @Override
+    default Causes<Leaderboards> causes(List<Causes.Log<Leaderboards>> group) {
+        return new SpreadCauses(group);
     }
 }

@@ -43,6 +43,7 @@ import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.SandboxCharge;
+import io.windlass.features.payment.state.Serials;
 import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.payment.stripe.StripeCalls;
 import io.windlass.features.payment.stripe.StripePages;
@@ -50,7 +51,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.protocol.Page;
@@ -64,10 +64,11 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** The payment system: charges, refunds, payouts and reconciliation. */
-public final class PaymentFeature implements ChannelFeature<Payments>, ArchivingFeature<Payments> {
+public final class PaymentFeature implements ChannelFeature<Payments>, RestoredPayments {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
@@ -88,6 +89,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
                                     ModeCommand.class,
                                     ReportCommand.class,
                                     FaultCommand.class,
+                                    Serials.TimeSerials.class,
                                     SettleTransfer.class)
                                     .stream(),
                             Stream.concat(
@@ -110,6 +112,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
                             ModeEvent.class,
                             ReportEvent.class,
                             FaultEvent.class,
+                            Serials.SerialsTimed.class,
                             TransferSettled.class)
                             .stream(),
                     Stream.concat(
@@ -119,6 +122,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
 
     private final PaymentSettings settings;
     private final int kept;
+    private final IntSupplier incarnation;
 
     /** Creates the feature with the provider that {@code settings} names. */
     public PaymentFeature(PaymentSettings settings) {
@@ -127,8 +131,23 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
 
     /** Creates the feature; about {@code kept} finished rows of each kind stay in memory. */
     public PaymentFeature(PaymentSettings settings, int kept) {
+        this(settings, kept, () -> 0);
+    }
+
+    private PaymentFeature(PaymentSettings settings, int kept, IntSupplier incarnation) {
         this.settings = settings;
         this.kept = kept;
+        this.incarnation = incarnation;
+    }
+
+    @Override
+    public PaymentFeature in(IntSupplier cluster) {
+        return new PaymentFeature(settings, kept, cluster);
+    }
+
+    @Override
+    public boolean isRestored() {
+        return incarnation.getAsInt() != 0;
     }
 
     @Override

@@ -26,7 +26,9 @@ import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.TurnIds;
+import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
+import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents;
@@ -51,8 +53,13 @@ interface QueueDueWork extends Feature<Topics> {
     int PROGRESS_MAX = 50_000;
 
     @Override
+    default Causes<Topics> causes(List<Causes.Log<Topics>> group) {
+        return new QueueCauses(group, new TransactionCauses(group));
+    }
+
+    @Override
     default List<Command<Topics>> due(Topics committed, Deadlines deadlines) {
-        List<Command<Topics>> due = new ArrayList<>();
+        List<Command<Topics>> due = new ArrayList<>(genesis(committed));
         messages(committed, deadlines, due);
         indexes(committed, due);
         groups(committed.readers, deadlines, due);

@@ -7,6 +7,7 @@ import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Rejection;
@@ -27,11 +28,13 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
 public final class QueueFeature implements QueueDueWork {
     private final Unpacker unpacker;
     private final boolean spreads;
+    private final IntSupplier incarnation;
     private final List<Endpoint<Topics>> endpoints;
 
     /** Creates the feature; {@code unpacker} decompresses Kafka's batches. */
@@ -45,20 +48,31 @@ public final class QueueFeature implements QueueDueWork {
      * @param spreads whether the partitions of a new topic spread over the logs
      */
     public QueueFeature(Unpacker unpacker, boolean spreads) {
-        this.unpacker = unpacker;
-        this.spreads = spreads;
-        this.endpoints = QueueEndpoints.all(unpacker, spreads);
+        this(unpacker, spreads, QueueEndpoints.all(unpacker, spreads), () -> 0);
     }
 
-    private QueueFeature(Unpacker unpacker, List<Endpoint<Topics>> endpoints) {
+    private QueueFeature(
+            Unpacker unpacker, boolean spreads, List<Endpoint<Topics>> endpoints, IntSupplier incarnation) {
         this.unpacker = unpacker;
-        this.spreads = false;
+        this.spreads = spreads;
+        this.incarnation = incarnation;
         this.endpoints = endpoints;
     }
 
     /** The same endpoints over the topics of a Kafka cluster. */
     public QueueFeature backedBy(RemoteBroker kafka) {
-        return new QueueFeature(unpacker, RemoteEndpoints.of(kafka, endpoints));
+        return new QueueFeature(unpacker, false, RemoteEndpoints.of(kafka, endpoints), incarnation);
+    }
+
+    @Override
+    public QueueFeature in(IntSupplier cluster) {
+        return new QueueFeature(unpacker, spreads, endpoints, cluster);
+    }
+
+    @Override
+    public List<Command<Topics>> genesis(Topics decided) {
+        int number = incarnation.getAsInt();
+        return number == 0 || number == decided.incarnation() ? List.of() : List.of(new BeginIncarnation(number));
     }
 
     @Override

@@ -37,6 +37,7 @@ import io.windlass.features.queue.groups.Taken;
 import io.windlass.features.queue.outbox.OutboxCommand;
 import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
 import io.windlass.features.queue.topics.CopiesConfirmed;
@@ -117,7 +118,8 @@ final class QueueMessages {
             Compact.class,
             CoordinatorCommand.class,
             ParticipantCommand.class,
-            OutboxCommand.class);
+            OutboxCommand.class,
+            BeginIncarnation.class);
     static final List<MessageType<Event<Topics>>> EVENTS = MessageTypes.of(
             TopicPut.class,
             TopicRemoved.class,
@@ -154,7 +156,8 @@ final class QueueMessages {
             Compacted.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,
-            OutboxEvent.class);
+            OutboxEvent.class,
+            BeginIncarnation.IncarnationBegun.class);
 
     private QueueMessages() {}
 }

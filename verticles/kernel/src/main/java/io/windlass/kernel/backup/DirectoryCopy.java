@@ -64,6 +64,9 @@ public record DirectoryCopy(
         for (PartitionCopy copy : copies) {
             copy.begin(Long.MAX_VALUE);
         }
+        for (PartitionCopy copy : copies) {
+            copy.lookAgain();
+        }
         long moment = 0;
         for (PartitionCopy copy : copies) {
             copy.copyCommitted();

@@ -106,15 +106,21 @@ final class PartitionCopy implements Closeable {
         }
     }
 
-    /** Step 2: copies the frames that were committed at step 1. */
+    /** Takes in the frames that have committed meanwhile. */
+    void lookAgain() throws IOException {
+        catchUp.await(settings.partition());
+        committed = Math.max(committed, hint());
+    }
+
+    /** Step 2: copies the frames that are known to be committed. */
     void copyCommitted() throws IOException {
         copy(committed, Long.MAX_VALUE);
     }
 
     /** Step 3: copies the frames stamped up to {@code timeNanos}. */
     void copyUntil(long timeNanos) throws IOException {
-        catchUp.await(settings.partition());
-        copy(Math.max(committed, hint()), timeNanos);
+        lookAgain();
+        copy(committed, timeNanos);
     }
 
     /** Step 4: copies the kept files, and writes the replica record and the commit hint. */
@@ -167,6 +173,6 @@ final class PartitionCopy implements Closeable {
     }
 
     private long hint() throws IOException {
-        return CommitHint.look(disk, settings.directory());
+        return catchUp.end(disk, settings);
     }
 }

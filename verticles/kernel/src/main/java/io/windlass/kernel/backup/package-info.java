@@ -19,7 +19,8 @@
  * startup, but never behind them.
  *
  * <p>In a cluster the clocks of the leaders differ a little, so the last moments of a backup may
- * not fit together. A restore finds the exact end with {@link ConsistentCut}.
+ * not fit together. A restore finds the exact end with {@link ConsistentCut} for money, and with
+ * {@link CausalCut} for the other groups.
  *
  * <p><em>The steps.</em>
  *
@@ -28,7 +29,8 @@
  *       old ones) and its archive files. Adopt the segments that an earlier backup has ({@link
  *       SharedSegments}). Then read the replica record with its term, and the commit hint. All
  *       three indexes are committed; the highest is H.
- *   <li>Copy each log up to its H. T is the latest time copied from any partition.
+ *   <li>Read the hints again, so that each log has the causes of all snapshots, and copy each log
+ *       up to its H. T is the latest time copied from any partition.
  *   <li>Copy the rest of each log up to T, bounded by a freshly read commit hint, which covers the
  *       frames that had committed by T.
  *   <li>Copy the kept files of a trimmed log, which are held open since step 1 like its segments.

@@ -16,7 +16,9 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A system built on the kernel: declares everything that partitions and protocol edges need to run
@@ -190,5 +192,20 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     /** The commands that bring another partition's shared tables from {@code after} up to date. */
     default List<Command<S>> sharedChanges(S committed, long after) {
         return List.of();
+    }
+
+    /** The causes of its events in a group of these logs. Needed with {@link #errands}, and by plans that commit. */
+    default Causes<S> causes(List<Causes.Log<S>> group) {
+        return (event, log) -> IntStream.empty();
+    }
+
+    /**
+     * The feature for a cluster whose history may have gone back. One that counts its ids must not repeat the lost
+     * ones.
+     *
+     * @param incarnation 0 in a cluster that was never restored, else a random number below 2^29 for each restore
+     */
+    default Feature<S> in(IntSupplier incarnation) {
+        return this;
     }
 }

@@ -1,5 +1,9 @@
 package io.windlass.kernel.log;
 
+import io.windlass.kernel.ports.Disk;
+import java.io.IOException;
+import java.util.List;
+
 /**
  * The end of a recovered log, where appending continues.
  *
@@ -8,4 +12,21 @@ package io.windlass.kernel.log;
  * @param index the index of the last frame, 0 if there is none
  * @param commitIndex the newest commit index known
  */
-public record LogEnd(long segment, long offset, long index, long commitIndex) {}
+public record LogEnd(long segment, long offset, long index, long commitIndex) {
+    /** The index of the last whole frame of a log that nobody writes. Its commit hint may be older. */
+    public static long lastIndex(Disk disk, LogSettings log) throws IOException {
+        long hint = CommitHint.look(disk, log.directory());
+        long segment = log.firstSegment(disk);
+        for (long first : log.plainSegments(disk)) {
+            segment = first <= hint && !log.isBlank(disk, first) ? first : segment;
+        }
+        long[] last = {0};
+        try (LogRecovery recovery = new LogRecovery(disk, log, hint, new LogStart(segment, 0, segment, List.of()))) {
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = recovery.step((header, payload, place) -> last[0] = header.index());
+            }
+        }
+        return last[0];
+    }
+}

@@ -47,7 +47,20 @@ public final class LogFeed implements Closeable {
      * @param count how many there are
      * @param bytes the concatenated frames
      */
-    public record Frames(int previousTerm, int count, byte[] bytes) {}
+    public record Frames(int previousTerm, int count, byte[] bytes) {
+        /** Passes the frames through {@code gate}, and returns the term of the last one. */
+        public int pass(FrameGate gate) {
+            ByteBuffer all = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+            int last = previousTerm;
+            for (int at = 0; at < bytes.length; ) {
+                LogFrameHeader header = LogFrameHeader.read(all, at).orElseThrow();
+                gate.admits(header);
+                last = header.term();
+                at += header.length();
+            }
+            return last;
+        }
+    }
 
     /**
      * Reads as many frames after index {@code previous} as fit, at least one.

@@ -115,4 +115,9 @@ public record LogSettings(
             return Zeros.isZero(start.slice(SegmentHeader.BYTES, LogFrameHeader.BYTES));
         }
     }
+
+    /** The bytes with which a segment begins. */
+    public byte[] header(long segment) {
+        return SegmentHeader.encode(partition, segment);
+    }
 }

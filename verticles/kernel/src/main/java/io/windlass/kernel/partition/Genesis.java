@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.Command;
@@ -35,7 +36,9 @@ final class Genesis {
 
     /** A command that was not decided is submitted again by the next leader. */
     private void answered(Reply reply) {
-        if (!(reply.answer() instanceof Unavailable) && ++decided == commands.size()) {
+        boolean isDecided =
+                !(reply.answer() instanceof Unavailable) || reply.answer().equals(FormatFeature.TOO_NEW);
+        if (isDecided && ++decided == commands.size()) {
             done.run();
         }
     }

@@ -11,8 +11,12 @@ import java.util.Optional;
  * @param listed the networks that the owner has opened to all tenants
  * @param isLocal whether the node listens on the loopback address alone, so that all its tenants
  *     are on this host
+ * @param isDrill whether nothing may be reached
  */
-public record AddressPolicy(List<Network> listed, boolean isLocal) {
+public record AddressPolicy(List<Network> listed, boolean isLocal, boolean isDrill) {
+    /** The policy of a copy that sends nothing out. */
+    public static final AddressPolicy DRILL = new AddressPolicy(List.of(), false, true);
+
     /** The metadata services of AWS and Alibaba Cloud that are outside the link-local ranges. */
     private static final List<Network> METADATA = Network.all("fd00:ec2::254", "100.100.100.200");
 
@@ -33,6 +37,10 @@ public record AddressPolicy(List<Network> listed, boolean isLocal) {
             "224.0.0.0/3",
             "2001::/32",
             "2002::/16");
+
+    public AddressPolicy(List<Network> listed, boolean isLocal) {
+        this(listed, isLocal, false);
+    }
 
     /** The reason why {@code tenant} may not reach {@code address}. */
     public Optional<String> refusal(int tenant, InetAddress address) {

@@ -91,6 +91,9 @@ public final class Egress {
 
     /** The addresses of {@code host} that {@code tenant} may reach; fails if there is none. */
     Future<List<InetAddress>> reachable(int tenant, String host) {
+        if (settings.policy().isDrill()) {
+            return Future.failedFuture("this node is a drill, and sends nothing out");
+        }
         return addresses(host).compose(all -> allowed(tenant, host, all));
     }
 

@@ -37,7 +37,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
                     new TallyPassed(this));
         }
 
-        private boolean isEarly(Leaderboards state) {
+        boolean isEarly(Leaderboards state) {
             if (id.opening() == 0 || id.opening() > state.lifecycle().spreadCount()) {
                 return id.opening() != 0;
             }

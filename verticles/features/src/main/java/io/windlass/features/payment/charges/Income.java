@@ -57,7 +57,7 @@ public record Income(Payments state, Payment payment, Moment moment) {
         Accounts accounts = accounts();
         Refunds refunds = new Refunds(state, moment);
         Refund refund = new Refund(
-                refunds.freeId(payment, "late-" + moment.sequence()),
+                refunds.freeId(payment, "late-" + state.serials.of(moment)),
                 payment.id().paymentId(),
                 "",
                 payment.amount());

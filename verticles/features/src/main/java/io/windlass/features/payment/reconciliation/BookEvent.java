@@ -26,20 +26,20 @@ public sealed interface BookEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             if (cause.psp().isEmpty()) {
-                state.reconciliations.keep(made(moment).id(), cause.kept());
+                state.reconciliations.keep(made(state, moment).id(), cause.kept());
             } else {
-                state.reconciliations.put(made(moment), cause.kept());
+                state.reconciliations.put(made(state, moment), cause.kept());
             }
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.created(made(moment).shown());
+            return Answer.created(made(state, moment).shown());
         }
 
-        private Reconciliation made(Moment moment) {
+        private Reconciliation made(Payments state, Moment moment) {
             String psp = cause.psp().isEmpty() ? Upload.SANDBOX : cause.psp();
-            return Reconciliation.begin(cause.tenant(), psp, cause.day(), moment)
+            return Reconciliation.begin(cause.tenant(), psp, cause.day(), state.serials.of(moment), moment)
                     .finished(cause.counts());
         }
     }

@@ -18,16 +18,16 @@ public sealed interface RunEvent extends PaymentEvent {
     record RunStarted(RunCommand.StartRun cause, UtcDay day) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            state.reconciliations.put(run(moment), List.of());
+            state.reconciliations.put(run(state, moment), List.of());
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.created(run(moment).shown());
+            return Answer.created(run(state, moment).shown());
         }
 
-        private Reconciliation run(Moment moment) {
-            return Reconciliation.begin(cause.tenant(), "run", day, moment);
+        private Reconciliation run(Payments state, Moment moment) {
+            return Reconciliation.begin(cause.tenant(), "run", day, state.serials.of(moment), moment);
         }
     }
 
@@ -37,7 +37,9 @@ public sealed interface RunEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.reconciliations.nights.put(new Reconciliations.LastNight(cause.tenant(), cause.day()));
-            state.reconciliations.put(Reconciliation.begin(cause.tenant(), "nightly", cause.day(), moment), List.of());
+            state.reconciliations.put(
+                    Reconciliation.begin(cause.tenant(), "nightly", cause.day(), state.serials.of(moment), moment),
+                    List.of());
         }
     }
 

@@ -118,13 +118,13 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
             }
             case DASHBOARD_REFUND -> {
                 String id = new Refunds(state, moment)
-                        .freeId(payment, "re_" + moment.sequence())
+                        .freeId(payment, "re_" + state.serials.of(moment))
                         .refundId();
                 add(SettlementItem.Kind.REFUND, id, amount());
                 send(report(ProviderReport.Kind.REFUND_SUCCEEDED, id, amount()));
             }
             case DISPUTE_OPENS -> {
-                state.sandboxCharges.put(charge().withDispute("dp_" + moment.sequence()));
+                state.sandboxCharges.put(charge().withDispute("dp_" + state.serials.of(moment)));
                 add(SettlementItem.Kind.REFUND, Dispute.WITHDRAWN + payment.id().paymentId(), amount());
                 send(report(ProviderReport.Kind.DISPUTE_OPEN, charge().disputeId(), amount()));
             }
@@ -191,7 +191,7 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
     private BalanceEntry entry(BalanceEntry.Kind kind, long gross, long fee, List<ProviderReport> reports) {
         BalanceEntry.Amount amount = new BalanceEntry.Amount(payment.money(), gross);
         return new BalanceEntry(
-                "txn_" + moment.sequence(), kind, amount, fee, new BalanceEntry.Origin("", "", amount, reports));
+                "txn_" + state.serials.of(moment), kind, amount, fee, new BalanceEntry.Origin("", "", amount, reports));
     }
 
     private void add(SettlementItem.Kind kind, String reference, long amount) {

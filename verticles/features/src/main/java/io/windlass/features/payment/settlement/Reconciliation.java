@@ -31,8 +31,8 @@ public record Reconciliation(
 
             @Property(value = "The reconciliation.", example = "sandbox-2027-01-01-17")
             String reconciliationId) {
-        public static Id of(int tenant, String source, UtcDay day, Moment moment) {
-            return new Id(tenant, source + "-" + day.date() + "-" + moment.sequence());
+        public static Id of(int tenant, String source, UtcDay day, String serial) {
+            return new Id(tenant, source + "-" + day.date() + "-" + serial);
         }
     }
 
@@ -79,9 +79,9 @@ public record Reconciliation(
             implements RecordDocument {}
 
     /** A run before its first step. */
-    public static Reconciliation begin(int tenant, String source, UtcDay day, Moment moment) {
+    public static Reconciliation begin(int tenant, String source, UtcDay day, String serial, Moment moment) {
         return new Reconciliation(
-                Id.of(tenant, source, day, moment),
+                Id.of(tenant, source, day, serial),
                 moment.sequence(),
                 day,
                 Stage.PROVIDER,

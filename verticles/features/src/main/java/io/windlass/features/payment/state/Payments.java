@@ -72,7 +72,8 @@ public final class Payments implements ChannelState, ArchiveState {
                             Dispute.ROWS,
                             SandboxCharge.ROWS,
                             Correction.Adjustment.ROWS,
-                            FinishedRows.ArchivedBalance.ROWS))
+                            FinishedRows.ArchivedBalance.ROWS,
+                            Serials.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -106,6 +107,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final GroupIndex<SettlementItem> sandboxByTime;
     public final Reconciliations reconciliations;
     public final Risks risks;
+    public final Serials serials;
     public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
@@ -148,6 +150,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.sandbox = SettlementItem.SANDBOX.in(source);
         this.reconciliations = new Reconciliations(source);
         this.risks = new Risks(source);
+        this.serials = new Serials(source);
         this.transfers = StripeTransfer.ROWS.in(source);
         this.destinations = StripeTransfer.Destination.ROWS.in(source);
         this.transfersByTime = transfers.sortedBy(one -> one.retry().nextNanos());

@@ -13,6 +13,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
@@ -32,7 +33,11 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
      *
      * @param isNew whether it has none here, so that its offset in Kafka counts
      */
-    private record Cursor(NamedPartition lane, Progress progress, boolean isNew) {}
+    private record Cursor(
+            NamedPartition lane,
+            Progress progress,
+            boolean isNew,
+            @Since(4) int incarnation) {}
 
     @Override
     public Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted) {
@@ -76,7 +81,8 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         public Optional<Cursor> read(Topics rows, Moment now) {
             return rows.lane(group.id().tenant(), name)
                     .map(lane -> rows.readers.progress(group, lane))
-                    .map(found -> new Cursor(name, found, !rows.readers.progress.contains(found.id())));
+                    .map(found ->
+                            new Cursor(name, found, !rows.readers.progress.contains(found.id()), rows.incarnation()));
         }
     }
 
@@ -109,6 +115,7 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
                     kafka.committed(assignment.group().id().group());
             unread.forEach(lane -> starts.merge(lane, committed.getOrDefault(lane, 0L), Math::max));
         }
+        cursors.forEach(cursor -> handout.bind(cursor.incarnation));
         reaches.forEach(reach -> handout.skip(reach, starts.get(reach.name())));
         for (DeliverableRange reach : reaches) {
             if (handout.room() > 0) {

@@ -19,11 +19,13 @@ public final class Handout {
     private final PollRequest request;
 
     private final int countMax;
+
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
     private final List<Portion> portions = new ArrayList<>();
     private int keptBytes;
     private int offeredBytes;
+    private int incarnation;
 
     Handout(PollRequest request) {
         this(new Left(request, /* isBound= */ true, request.limit(), 0));
@@ -42,6 +44,11 @@ public final class Handout {
 
     /** The offer of one log. */
     record Offer(List<Polled.Given> messages, List<Portion> portions, int bytes) {}
+
+    /** Binds the receipts of further offers to the incarnation of their log. */
+    public void bind(int number) {
+        incarnation = number;
+    }
 
     Left left() {
         return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes);
@@ -110,7 +117,7 @@ public final class Handout {
         int delivery = reach.deliveries() + 1;
         String receipt = new BoundReceipt(
                         new Receipt(reach.topic(), partition, offset, delivery),
-                        reach.lane().topic())
+                        reach.lane().topic() ^ incarnation)
                 .words();
         offered.add(new Polled.Given(reach.topic(), ReadMessage.of(partition, offset, content), delivery, receipt));
         offeredBytes += content.bytes();

@@ -93,6 +93,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
     private Finding<Topics> read(
             Topics rows, List<DeliverableRange> reaches, Handout handout, Consumer<Handout.Offer> found) {
         Map<DeliverableRange, LaneIndex> indexes = new LinkedHashMap<>();
+        handout.bind(rows.incarnation());
         long room = handout.room();
         for (int i = 0; i < reaches.size() && room > 0; i++) {
             DeliverableRange reach = reaches.get(i);

@@ -11,6 +11,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.MessageType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The steps by which a leader delivers the parcels that their requests have left behind. */
 public final class OutboxTimers {
@@ -48,6 +49,13 @@ public final class OutboxTimers {
                     .forEach(parcel -> errands.add(errand(rows, parcel, to.confirmed())));
         }
         return errands;
+    }
+
+    /** The delivery of a parcel, unless it is confirmed. */
+    public static Stream<Command<Topics>> delivery(Topics rows, SendOutbox.Serial serial) {
+        return rows.outbox
+                .between(serial.log(), serial.number() - 1, serial.number())
+                .map(parcel -> errand(rows, parcel, 0).command());
     }
 
     private static Errand<Topics> errand(Topics rows, SendOutbox.Parcel parcel, long confirmed) {

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  * A receipt for one incarnation of its topic: {@code orders-2-17-1.5}. A topic that is created
  * again has the same offsets once more, and another number.
  *
- * @param topic the number of the topic in the log of the partition, or {@link #ANY}
+ * @param topic the number of the topic in the log of the partition, XOR {@link Topics#incarnation}; or
+ *     {@link #ANY}
  */
 public record BoundReceipt(Receipt receipt, int topic) {
     /** The number in the receipts of format 2, which have none. */
@@ -40,7 +41,7 @@ public record BoundReceipt(Receipt receipt, int topic) {
                 .filter(one -> one.topic == ANY
                         || state.topics
                                 .find(new Topic.Id(tenant, one.receipt.topic()))
-                                .filter(found -> found.number() == one.topic)
+                                .filter(found -> (found.number() ^ state.incarnation()) == one.topic)
                                 .isPresent())
                 .map(BoundReceipt::receipt)
                 .toList();

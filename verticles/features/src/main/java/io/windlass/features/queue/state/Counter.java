@@ -36,6 +36,12 @@ public record Counter(int kind, long value) {
     /** Spread topics that came or went in this log. */
     static final int SPREAD_NAMES = 10;
 
+    /** The incarnation of the cluster, once it has been restored. */
+    static final int INCARNATION = 11;
+
+    /** The time at which that began, in nanoseconds since 1970. */
+    static final int RESTORED_AT = 12;
+
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

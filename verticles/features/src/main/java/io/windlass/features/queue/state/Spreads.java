@@ -122,6 +122,11 @@ public final class Spreads {
         topics.put(topic, change.config);
     }
 
+    /** The last change that this log has made. */
+    public int lastChange() {
+        return last(Counter.SPREAD_CHANGES);
+    }
+
     /** The last change that this log has copied from the log {@code home}. */
     public int copiedFrom(int home) {
         return last(Counter.COPIED_FROM + home);

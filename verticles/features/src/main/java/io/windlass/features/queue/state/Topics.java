@@ -135,6 +135,32 @@ public final class Topics {
         return number;
     }
 
+    /** The number in producer ids and receipts that keeps them apart from those before a restore. */
+    public int incarnation() {
+        return (int) count(Counter.INCARNATION);
+    }
+
+    /** The time of the last restore; 0 if there was none. */
+    public long restoredAtNanos() {
+        return count(Counter.RESTORED_AT);
+    }
+
+    /** Begins an incarnation. */
+    public void restored(int incarnation, long nowNanos) {
+        counters.put(new Counter(Counter.INCARNATION, incarnation));
+        counters.put(new Counter(Counter.RESTORED_AT, nowNanos));
+    }
+
+    /** The id of the producer with a number. */
+    public long producerId(int number) {
+        return ((long) incarnation() << Integer.SIZE) | number;
+    }
+
+    /** Whether a producer has got its id since the last restore. */
+    public boolean isCurrent(long producerId) {
+        return producerId >>> Integer.SIZE == incarnation();
+    }
+
     /** A version that increases when a topic is created, deleted or given more partitions. */
     public long changes() {
         return count(Counter.CHANGES);

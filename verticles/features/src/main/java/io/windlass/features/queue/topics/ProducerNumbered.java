@@ -17,6 +17,7 @@ public record ProducerNumbered(NumberProducer cause, int number) implements Queu
 
     @Override
     public Answer answer(Topics state, Moment moment) {
-        return Answer.done(out -> out.number("producer", number));
+        long id = state.producerId(number);
+        return Answer.done(out -> out.number("producer", id));
     }
 }

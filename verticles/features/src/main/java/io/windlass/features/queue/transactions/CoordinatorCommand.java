@@ -43,15 +43,18 @@ public sealed interface CoordinatorCommand extends QueueCommand {
         public Outcome<Topics> decide(Topics state, Moment moment) {
             Optional<Transaction> found = state.transactions.ids.find(id);
             Transaction row = found.orElseGet(() -> Transaction.unused(id));
+            // A restore has forgotten epochs that producers may still have, so it uses up all of them.
+            boolean isCurrent = state.isCurrent(row.session().producer());
             if (found.isPresent() && !asker.equals(Session.NONE) && !asker.equals(row.session())) {
                 if (!asker.equals(row.earlier())) {
                     return Outcome.refused(QueueRejection.PRODUCER_FENCED);
                 }
-                if (row.session().epoch() <= EPOCH_MAX) {
+                if (isCurrent && row.session().epoch() <= EPOCH_MAX) {
                     return Outcome.answered(CoordinatorEvent.answer(row));
                 }
             }
-            Session next = row.session().next();
+            Session next =
+                    isCurrent ? row.session().next() : new Session(row.session().producer(), EPOCH_MAX + 1);
             if (row.phase() == Phase.ONGOING) {
                 return end(
                         state,
@@ -178,7 +181,9 @@ public sealed interface CoordinatorCommand extends QueueCommand {
         if (row.isEmpty()) {
             return Outcome.refused(QueueRejection.PRODUCER_UNKNOWN);
         }
-        return row.get().session().equals(session) && session.epoch() <= EPOCH_MAX
+        return row.get().session().equals(session)
+                        && session.epoch() <= EPOCH_MAX
+                        && state.isCurrent(session.producer())
                 ? rule.apply(row.get())
                 : Outcome.refused(QueueRejection.PRODUCER_FENCED);
     }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition.events;
 
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.CommitHint;
@@ -9,11 +10,13 @@ import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.ReplayStart;
 import io.windlass.kernel.table.Tables;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +28,7 @@ import java.util.Optional;
 public final class LogReplay {
     private final Tables tables;
     private final FeatureStates hosts;
+    private final EventCodec codec;
     private final Replay replay;
     private final Redecision redecision;
     private final CommittedFrames frames;
@@ -58,6 +62,9 @@ public final class LogReplay {
     public LogReplay(ReadableDisk disk, LogSettings log, List<Feature<?>> features, boolean decides, long skippedNanos)
             throws IOException {
         this(disk, log, features, decides, empty -> ReplayStart.load(disk, log, empty, skippedNanos));
+        if (!decides) {
+            tables.ageing().keepNone();
+        }
     }
 
     private LogReplay(
@@ -65,7 +72,7 @@ public final class LogReplay {
             throws IOException {
         this.hosts = new FeatureStates(features);
         this.tables = hosts.tables();
-        EventCodec codec = hosts.newCodec();
+        this.codec = hosts.newCodec();
         this.replay = new Replay(log.partition(), codec, tables);
         this.redecision = new Redecision(log.partition(), codec, tables);
         this.end = CommitHint.look(disk, log.directory());
@@ -75,13 +82,18 @@ public final class LogReplay {
         long timeNanos = loaded.map(Loaded::timeNanos).orElse(0L);
         this.newest = new Moment(log.partition(), from.sequence(), timeNanos);
         this.frames = new CommittedFrames(disk, log, from, end);
-        if (!decides) {
-            tables.ageing().keepNone();
-        }
     }
 
     /** A replay of a whole log that begins with its newest snapshot up to a time, if any. */
     public static LogReplay near(ReadableDisk disk, LogSettings log, List<Feature<?>> features, long timeNanos)
+            throws IOException {
+        LogReplay replay = keepingIds(disk, log, features, timeNanos);
+        replay.tables.ageing().keepNone();
+        return replay;
+    }
+
+    /** Like {@link #near}, but the ids since the snapshot stay in memory. */
+    public static LogReplay keepingIds(ReadableDisk disk, LogSettings log, List<Feature<?>> features, long timeNanos)
             throws IOException {
         return new LogReplay(disk, log, features, false, empty -> ReplayStart.loadNewest(disk, log, empty, timeNanos));
     }
@@ -143,5 +155,15 @@ public final class LogReplay {
     public <S> Optional<Answer> ask(Feature<S> feature, Question<S> question) {
         Finding<S> finding = question.ask(hosts.of(feature).committed(), newest);
         return finding instanceof Finding.Found<S> found ? Optional.of(found.answer()) : Optional.empty();
+    }
+
+    /** Decodes the events that a feature has in a frame. */
+    public <S> List<Event<S>> events(Feature<S> feature, Consensus.Proposal frame) {
+        Source source = new Source(frame.bytes());
+        List<Event<S>> events = new ArrayList<>();
+        for (int i = 0; i < frame.count(); i++) {
+            hosts.of(feature).typed(codec.read(source)).ifPresent(events::add);
+        }
+        return events;
     }
 }

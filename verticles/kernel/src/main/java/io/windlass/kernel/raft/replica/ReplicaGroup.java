@@ -12,7 +12,17 @@ import java.util.Optional;
 
 /** Reads and changes a replica's group identity through its files. */
 public final class ReplicaGroup {
+    /** The end of the member id of a copy that founds a group, and the start of that group's id. */
+    private static final String RESTORED = "R";
+
+    private static final int INCARNATION_DIGITS = 7;
+
     private ReplicaGroup() {}
+
+    /** A number from 2^28 to below 2^29 for the id of a group that a copy has founded; otherwise 0. */
+    public static int incarnation(String id) {
+        return id.startsWith(RESTORED) ? Integer.parseInt("1" + id.substring(1, 1 + INCARNATION_DIGITS), 16) : 0;
+    }
 
     /**
      * The id of the group. It is the same on all members, and changes when a copy founds the group
@@ -46,13 +56,16 @@ public final class ReplicaGroup {
     public static void foundAgain(Disk disk, Entropy entropy, String directory, String node) throws IOException {
         Optional<ReplicaRecord> copied = ReplicaRecord.load(disk, directory);
         if (copied.isPresent()) {
-            copied.get().as(ReplicaFormat.newId(node, entropy)).save(disk, directory);
+            copied.get().as(ReplicaFormat.newId(node, entropy) + RESTORED).save(disk, directory);
         }
     }
 
     private static String id(GroupMembers founders) {
         Sink sink = new Sink(256);
         founders.write(sink);
-        return HexFormat.of().toHexDigits(Hashes.hash64(sink.array(), 0, sink.length()));
+        String hash = HexFormat.of().toHexDigits(Hashes.hash64(sink.array(), 0, sink.length()));
+        return founders.all().stream().anyMatch(member -> member.endsWith(RESTORED))
+                ? RESTORED + hash.substring(1)
+                : hash;
     }
 }

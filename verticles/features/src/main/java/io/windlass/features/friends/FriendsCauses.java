@@ -1,0 +1,45 @@
+package io.windlass.features.friends;
+
+import io.windlass.features.friends.state.Friends;
+import io.windlass.kernel.feature.Causes;
+import io.windlass.kernel.feature.Feature;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The part of the friends' feature that keeps a friendship and its copy together in a restore. */
+interface FriendsCauses extends Feature<Friends> {
+    @Override
+    default Causes<Friends> causes(List<Causes.Log<Friends>> group) {
+        return (event, log) -> {
+            if (event instanceof FriendshipCopied copied) {
+                return ofCopy(group, copied.cause());
+            }
+            if (event instanceof Expiry.ExpiriesCopied copied) {
+                return ofCopy(group, copied.cause().copy());
+            }
+            return event instanceof FriendshipConfirmed confirmed
+                    ? ofConfirmation(group, confirmed.cause(), group.get(log).rows())
+                    : IntStream.empty();
+        };
+    }
+
+    private static IntStream ofCopy(List<Causes.Log<Friends>> group, CopyFriendship copy) {
+        int owner = copy.pair().toFirst().partition(group.size()).orElseThrow();
+        return Causes.unless(group.get(owner).newest().timeNanos() >= copy.decidedNanos(), owner);
+    }
+
+    /** The copy of a friendship that has ended may be forgotten already. */
+    private static IntStream ofConfirmation(List<Causes.Log<Friends>> group, ConfirmFriendship confirm, Friends own) {
+        int other = confirm.pair().toSecond().partition(group.size()).orElseThrow();
+        boolean hasEnded = own.friendship(confirm.pair())
+                .filter(row -> row.state().isFriendship())
+                .isEmpty();
+        return Causes.unless(
+                group.get(other)
+                        .rows()
+                        .friendship(confirm.pair())
+                        .map(copy -> copy.decidedNanos() >= confirm.decidedNanos())
+                        .orElse(hasEnded),
+                other);
+    }
+}

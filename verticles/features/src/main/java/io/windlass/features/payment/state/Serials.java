@@ -1,0 +1,60 @@
+package io.windlass.features.payment.state;
+
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The serial numbers in the ids that payments make up. After a restore, sequences repeat, so they get the time too. */
+public final class Serials {
+    static final RecordTable<Integer, Timed> ROWS = RecordTable.of("payment-serials", Integer.class, Timed.class);
+
+    private final Records<Integer, Timed> rows;
+
+    /** The one row: serials have the time after the event {@code since}. */
+    record Timed(int key, long since) {}
+
+    Serials(TableSource source) {
+        this.rows = ROWS.in(source);
+    }
+
+    /** The serial of an event, which never changes. */
+    public String of(Moment moment) {
+        boolean isTimed =
+                rows.find(0).filter(row -> row.since < moment.sequence()).isPresent();
+        return moment.sequence() + (isTimed ? "-" + Long.toString(moment.timeNanos(), Character.MAX_RADIX) : "");
+    }
+
+    /** Makes the first outcome with events in a restored cluster begin the timed serials. */
+    public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {
+        if (rows.contains(0) || !(outcome instanceof Outcome.Logged<Payments> logged)) {
+            return outcome;
+        }
+        List<Event<Payments>> events = new ArrayList<>(logged.events());
+        events.add(0, new SerialsTimed(new TimeSerials()));
+        return new Outcome.Logged<>(events, logged.fallback().isEmpty() ? logged.events() : logged.fallback());
+    }
+
+    /** Adds the time to all further serials. */
+    @Message(value = 0x0733, format = 4)
+    public record TimeSerials() implements PaymentCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return state.serials.rows.contains(0) ? PaymentCommand.nothing() : Outcome.logged(new SerialsTimed(this));
+        }
+    }
+
+    /** Further serials have the time. */
+    @Message(value = 0x07B7, format = 4)
+    public record SerialsTimed(TimeSerials cause) implements PaymentEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.serials.rows.put(new Timed(0, moment.sequence()));
+        }
+    }
+}
