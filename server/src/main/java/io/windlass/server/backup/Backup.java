@@ -108,16 +108,13 @@ public final class Backup extends Subcommand {
         }
         FileView files = dataOfNode(place, isRepository);
         BackupRun.Made made;
-        try (FileDisk stopped = files.isInUse() ? null : FileDisk.open(files.root())) {
-            BackupSource source = stopped == null
-                    ? BackupSource.of(files, stores, RelayCalls.of(files.root()))
-                    : BackupSource.ofStopped(stopped, stores);
+        try (NodeFiles node = NodeFiles.open(files)) {
+BackupSource source = node.source(stores);
             source.silent()
                     .forEach(node -> terminal().err().println("node " + node + " does not answer, and is left out"));
             BackupRun run = new BackupRun(source, progress(bar()));
             made = isRepository ? add(run, new Repository(stores.at(place))) : run.to(Path.of(place));
-        } catch (DamagedLogException damage) {
-            throw new VerbFailure(ExitCode.UNSOUND, damage.getMessage());
+        
         } catch (VerbFailure | SettingsException refusal) {
             throw refusal;
         } catch (IOException | RuntimeException e) {

@@ -65,16 +65,7 @@ final class BackupSource implements ReadableDisk {
         return source;
     }
 
-    /** The files of a stopped node, whose directory the caller has locked. */
-    static BackupSource ofStopped(FileDisk disk, ObjectStores stores) throws IOException {
-        if (JournalReplay.isNeeded(disk)) {
-            JournalReplay.run(disk);
-        }
-        BackupSource source = of(new FileView(disk.root()), stores, Optional.empty());
-        source.holders.takeWhole(disk);
-        source.isExact = RelayCalls.of(disk.root()).isEmpty();
-        return source;
-    }
+    void exactIf(boolean isSo) { isExact = isSo; }
 
     /** Whether the logs fit together as they are, since no other node wrote to them and none grows. */
     boolean isExact() {

@@ -50,7 +50,7 @@ record RestoreRun(
                 dropped += sequences.put(last.partition(), last.sequence()) - last.sequence();
             }
         }
-        SortedMap<Integer, Long> moved = new TreeMap<>(sequences);
+        var moved = new TreeMap<>(sequences);
         manifest.sequences().forEach(moved::remove);
         copyWhole(moved.keySet(), target);
         for (int partition : moved.keySet()) {

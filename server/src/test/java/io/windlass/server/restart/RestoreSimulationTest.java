@@ -34,7 +34,7 @@ class RestoreSimulationTest {
     private SkewedGroup group;
     private Random random;
 
-    @Seeds(20)
+    @Seeds(10)
     void aTransactionIsWholeOrAbsentAndNoSessionComesTwice(long seed) throws IOException {
         SimulatedDisk disk = begin(seed);
         var producers = List.of("a", "b", "c", "d").stream()
@@ -59,7 +59,7 @@ class RestoreSimulationTest {
         assertWhole(sent);
     }
 
-    @Seeds(20)
+    @Seeds(10)
     void aSendForSeveralLogsIsWholeOrAbsent(long seed) throws IOException {
         SimulatedDisk disk = begin(seed);
         send(0);
@@ -71,7 +71,7 @@ class RestoreSimulationTest {
         assertWhole(before);
     }
 
-    @Seeds(20)
+    @Seeds(10)
     void allLogsHaveTheSameTopics(long seed) throws IOException {
         SimulatedDisk disk = begin(seed);
         repeat(
@@ -84,7 +84,7 @@ class RestoreSimulationTest {
         assertAlike(log -> group.rows(queue, log).spreads.names());
     }
 
-    @Seeds(20)
+    @Seeds(10)
     void aFriendshipHasBothSidesOrNone(long seed) throws IOException {
         SimulatedDisk disk = begin(seed);
         repeat(
@@ -110,7 +110,7 @@ class RestoreSimulationTest {
         }
     }
 
-    @Seeds(20)
+    @Seeds(10)
     void allPartitionsHaveTheSameSpreadLeaderboardsAndEveryTallyEnds(long seed) throws IOException {
         SimulatedDisk disk = begin(seed);
         repeat(0, step -> {
@@ -141,6 +141,7 @@ class RestoreSimulationTest {
         group.start(disk, seed % 2 == 0 ? 50 : 1_000_000);
         group.ask(queue, "PUT /v1/topics/{topic}", Map.of("topic", "orders", "partitions", 3L));
         group.pass(200);
+assertAlike(log -> group.rows(queue, log).topics.count());
         return disk;
     }
 

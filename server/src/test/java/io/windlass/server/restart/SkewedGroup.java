@@ -88,7 +88,7 @@ for (Machine machine : machines) { if (machine.hasFailed()) { throw new Assertio
                         LOGS,
                         (one, next) -> deliver(
                                 one.route(), machine -> machine.partition().ask(feature, one.question(), next)),
-                        (one, next) -> submit(feature, one.route(), one.command(), next))
+                        (one, next) -> submit(feature, one.in(LOGS, 1).route(), one.in(LOGS, 1).command(), next))
                 .run(plan, then);
     }
 
@@ -99,7 +99,7 @@ for (Machine machine : machines) { if (machine.hasFailed()) { throw new Assertio
                 .orElseThrow();
         var request = good(ReadRequest.read(0, feature.shared(rows(feature, 0)), endpoint.fields(), fields));
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-            Verb.Intent<S> intent = good(submit.reader().read(request));
+            Verb.Intent<S> intent = good(submit.reader().read(request)).in(LOGS, 1);
             intent.spread()
                     .ifPresentOrElse(
                             plan -> run(feature, plan.apply(1), then),

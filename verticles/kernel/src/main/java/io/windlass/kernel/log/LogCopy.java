@@ -145,7 +145,6 @@ public final class LogCopy implements Closeable {
         if (!SegmentHeader.matches(block, settings.partition(), segment)) {
             throw new DamagedLogException(path, 0, SegmentHeader.complaint(block));
         }
-        target.append(path, block);
         offset = SegmentHeader.BYTES;
     }
 
@@ -155,7 +154,7 @@ public final class LogCopy implements Closeable {
         block.flip();
         int used = 0;
         Optional<LogFrameHeader> next = expectedAt(used);
-        while (next.isPresent() && bounds.admit(next.get()) && sequence() < lastSequence) {
+        while (next.isPresent() && bounds.admit(next.get()) && (index == 0 || sequence() < lastSequence)) {
             LogFrameHeader frame = next.get();
             gate.admits(frame);
             index = frame.index();
@@ -166,6 +165,10 @@ public final class LogCopy implements Closeable {
         }
         bounded = next.isPresent();
         if (used > 0) {
+if (offset == SegmentHeader.BYTES) {
+// A segment without a frame could be neither continued nor followed.
+target.append(settings.path(segment), ByteBuffer.wrap(settings.header(segment)));
+}
             target.append(settings.path(segment), block.duplicate().limit(used));
             offset += used;
         }
