@@ -1,13 +1,10 @@
 package io.windlass.server.backup;
 
 import io.vertx.core.json.JsonObject;
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.disk.FileView;
-import io.windlass.edge.files.RelayCalls;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.kernel.backup.BackupProgress;
 import io.windlass.kernel.backup.CopiedPartition;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.server.cli.DataOptions;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.Subcommand;
@@ -108,13 +105,13 @@ public final class Backup extends Subcommand {
         }
         FileView files = dataOfNode(place, isRepository);
         BackupRun.Made made;
-        try (NodeFiles node = NodeFiles.open(files)) {
-BackupSource source = node.source(stores);
+        try (NodeFiles own = NodeFiles.open(files)) {
+            BackupSource source = own.source(stores);
             source.silent()
                     .forEach(node -> terminal().err().println("node " + node + " does not answer, and is left out"));
             BackupRun run = new BackupRun(source, progress(bar()));
             made = isRepository ? add(run, new Repository(stores.at(place))) : run.to(Path.of(place));
-        
+
         } catch (VerbFailure | SettingsException refusal) {
             throw refusal;
         } catch (IOException | RuntimeException e) {

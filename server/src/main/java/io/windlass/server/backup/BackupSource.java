@@ -1,15 +1,12 @@
 package io.windlass.server.backup;
 
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.files.FileCalls;
-import io.windlass.edge.files.RelayCalls;
 import io.windlass.edge.files.RemoteDisk;
 import io.windlass.edge.locations.TrailCopy;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.store.StoredView;
-import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -65,7 +62,9 @@ final class BackupSource implements ReadableDisk {
         return source;
     }
 
-    void exactIf(boolean isSo) { isExact = isSo; }
+    void exactIf(boolean isSo) {
+        isExact = isSo;
+    }
 
     /** Whether the logs fit together as they are, since no other node wrote to them and none grows. */
     boolean isExact() {

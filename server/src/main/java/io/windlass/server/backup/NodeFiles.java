@@ -1,16 +1,17 @@
 package io.windlass.server.backup;
 
-import java.io.IOException;
-import java.io.Closeable;
-import java.util.Optional;
-import io.windlass.server.cli.ExitCode;
-import io.windlass.server.cli.VerbFailure;
-import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.JournalReplay;
-import io.windlass.edge.files.RelayCalls;
-import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.disk.FileView;
+import io.windlass.edge.files.RelayCalls;
+import io.windlass.edge.store.ObjectStores;
+import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.JournalReplay;
+import io.windlass.server.cli.ExitCode;
+import io.windlass.server.cli.VerbFailure;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+
 /**
  * The data directory that {@code windlass backup} reads.
  *

@@ -141,7 +141,7 @@ class RestoreSimulationTest {
         group.start(disk, seed % 2 == 0 ? 50 : 1_000_000);
         group.ask(queue, "PUT /v1/topics/{topic}", Map.of("topic", "orders", "partitions", 3L));
         group.pass(200);
-assertAlike(log -> group.rows(queue, log).topics.count());
+        assertAlike(log -> group.rows(queue, log).topics.count());
         return disk;
     }
 

@@ -44,7 +44,11 @@ final class SkewedGroup {
         }
         time.until(
                 () -> machines.stream().allMatch(machine -> machine.partition().isLeading() || machine.hasFailed()));
-for (Machine machine : machines) { if (machine.hasFailed()) { throw new AssertionError(machine.notes()); } }
+        for (Machine machine : machines) {
+            if (machine.hasFailed()) {
+                throw new AssertionError(machine.notes());
+            }
+        }
         features.forEach(this::serve);
     }
 
@@ -88,7 +92,11 @@ for (Machine machine : machines) { if (machine.hasFailed()) { throw new Assertio
                         LOGS,
                         (one, next) -> deliver(
                                 one.route(), machine -> machine.partition().ask(feature, one.question(), next)),
-                        (one, next) -> submit(feature, one.in(LOGS, 1).route(), one.in(LOGS, 1).command(), next))
+                        (one, next) -> submit(
+                                feature,
+                                one.in(LOGS, 1).route(),
+                                one.in(LOGS, 1).command(),
+                                next))
                 .run(plan, then);
     }
 

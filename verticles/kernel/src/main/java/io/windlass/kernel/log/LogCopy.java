@@ -165,10 +165,10 @@ public final class LogCopy implements Closeable {
         }
         bounded = next.isPresent();
         if (used > 0) {
-if (offset == SegmentHeader.BYTES) {
-// A segment without a frame could be neither continued nor followed.
-target.append(settings.path(segment), ByteBuffer.wrap(settings.header(segment)));
-}
+            if (offset == SegmentHeader.BYTES) {
+                // A segment without a frame could be neither continued nor followed.
+                target.append(settings.path(segment), ByteBuffer.wrap(settings.header(segment)));
+            }
             target.append(settings.path(segment), block.duplicate().limit(used));
             offset += used;
         }
