@@ -39,6 +39,7 @@ final class BackupSource implements ReadableDisk {
     private final List<String> silent = new ArrayList<>();
     private final Holders holders;
     private byte[] groups = {};
+    private boolean isExact;
 
     private BackupSource(FileView files, ObjectStores stores) {
         this.files = files;
@@ -61,6 +62,15 @@ final class BackupSource implements ReadableDisk {
             source.holders.choose(partition);
         }
         return source;
+    }
+
+    void exactIf(boolean isSo) {
+        isExact = isSo;
+    }
+
+    /** Whether the logs fit together as they are, since no other node wrote to them and none grows. */
+    boolean isExact() {
+        return isExact;
     }
 
     /** The partitions that a data directory names. */
