@@ -94,7 +94,7 @@ public final class GroupCounts {
     boolean hasUnnamedPeers() throws IOException {
         String text = text(disk);
         return !text.isEmpty() && !text.contains(NAMES);
-}
+    }
 
     /** Whether {@code windlass restore --drill} has filled this data directory. */
     public boolean isDrill() throws IOException {

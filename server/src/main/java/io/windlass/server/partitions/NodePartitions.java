@@ -191,8 +191,9 @@ public final class NodePartitions {
             deployed = deployed.compose(done -> partition.deploy());
         }
         // The rest of a start writes to money, except on a single node with one partition.
-boolean mustOpen = group.equals(config.money()) && (own.size() > 1 || config.peers().names().size() > 1);
-OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
+        boolean mustOpen = group.equals(config.money())
+                && (own.size() > 1 || config.peers().names().size() > 1);
+        OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
             service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
             align(group);
         });

@@ -37,10 +37,11 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
      * this build writes. Completes when the cluster writes at least that.
      */
     public Future<Void> atStart(NodeConfig config, NodePartitions partitions, DataGuard data, Vertx vertx) {
-// A single node writes the newest format without logging so, and keeps it when it gets peers.
-boolean wasSingle = data.isFoundedAlone() && service.format().inUse() == Formats.FIRST;
-boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
-        boolean isNewCluster = (isTracked && isNew(partitions)) || (peers.isPresent() && (wasSingle || data.hasRestored()));
+        // A single node writes the newest format without logging so, and keeps it when it gets peers.
+        boolean wasSingle = data.isFoundedAlone() && service.format().inUse() == Formats.FIRST;
+        boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
+        boolean isNewCluster =
+                (isTracked && isNew(partitions)) || (peers.isPresent() && (wasSingle || data.hasRestored()));
         Future<Void> begun = isNewCluster ? raiseNewData(vertx) : Future.succeededFuture();
         long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
         return begun.compose(done -> Future.<Void>future(raised -> raiseOldData(vertx, raised)))

@@ -246,7 +246,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
                 .forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
         Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
         ArchivalCommand.due(committed).forEach(due::add);
-return due;
+        return due;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.windlass.kernel.partition;
 
-import java.io.IOException;
 import io.windlass.kernel.partition.node.PartitionObserver;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +27,12 @@ record Callbacks(PartitionObserver observer) {
         }
     }
 
-/** Tells the observer of an unreadable file; false for any other cause. */
-boolean reportIfDamage(Throwable cause) { if (cause instanceof IOException damage) { observer().damaged(damage); return true; } return false; }
+    /** Tells the observer of an unreadable file; false for any other cause. */
+    boolean reportIfDamage(Throwable cause) {
+        if (cause instanceof IOException damage) {
+            observer().damaged(damage);
+            return true;
+        }
+        return false;
+    }
 }

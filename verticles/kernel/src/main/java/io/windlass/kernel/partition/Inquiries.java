@@ -15,7 +15,6 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
 import io.windlass.kernel.table.RowNotFetchedException;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +157,10 @@ final class Inquiries {
         }
 
         private void diskFailed(Throwable cause) {
-            reply(cause instanceof RuntimeException ? Replies.internalError() : Reply.of(Unavailable.unreadable(cause)));
+            reply(
+                    cause instanceof RuntimeException
+                            ? Replies.internalError()
+                            : Reply.of(Unavailable.unreadable(cause)));
             onError.accept(cause);
         }
 

@@ -17,7 +17,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -365,7 +364,9 @@ public final class Partition implements Consensus.Listener {
     }
 
     private void notRead(Throwable cause) {
-        if (phase != Phase.STOPPED && !callbacks.reportIfDamage(cause)) { giveUp(cause); }
+        if (phase != Phase.STOPPED && !callbacks.reportIfDamage(cause)) {
+            giveUp(cause);
+        }
     }
 
     /** Stops the partition and its member of the group. */

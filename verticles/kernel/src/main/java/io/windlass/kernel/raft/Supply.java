@@ -5,8 +5,6 @@ import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotRequest;
-import io.windlass.base.wire.Source;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogFeed.Frames;
 import io.windlass.kernel.ports.StoredFileException;
@@ -111,8 +109,6 @@ final class Supply {
             send(member, List.of(envelope.open(12).u32(term).u64(index).toBytes()));
         }
     }
-
-    
 
     /** Converts a rejection into a success up to the follower's applied index. */
     AppendEntriesSuccessResponse translated(AppendEntriesFailureResponse refusal) {

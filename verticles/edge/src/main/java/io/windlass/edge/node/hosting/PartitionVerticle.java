@@ -3,7 +3,6 @@ package io.windlass.edge.node.hosting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.job.DueCommands;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Freshness;
@@ -147,9 +146,7 @@ public final class PartitionVerticle extends VerticleBase {
 
     /** The reason why the only replica has stopped. Any thread. */
     public Optional<String> outage() {
-        return failure.isEmpty() || hasPeers() || leadership.isHere()
-                ? Optional.empty()
-                : failure;
+        return failure.isEmpty() || hasPeers() || leadership.isHere() ? Optional.empty() : failure;
     }
 
     private boolean hasPeers() {

@@ -51,7 +51,8 @@ final class AskRun<S> {
                 freshness,
                 here -> here.ifPresentOrElse(
                         this::run,
-                        () -> refuse(NodeReplies.outage(partition).map(Reply::of).orElseGet(NodeReplies::behind))))) {
+                        () -> refuse(
+                                NodeReplies.outage(partition).map(Reply::of).orElseGet(NodeReplies::behind))))) {
             refuse(NodeReplies.full());
         }
     }

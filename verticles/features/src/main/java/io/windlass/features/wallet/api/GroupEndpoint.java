@@ -99,7 +99,12 @@ final class GroupEndpoint {
                         "a hold of the first payer has the id of the group: use another hold_id");
             }
         }
-        legs.set(0, legs.get(0).with(Note.of(request).referenced(request).ofLeg(all.get(0).remark())));
+        legs.set(
+                0,
+                legs.get(0)
+                        .with(Note.of(request)
+                                .referenced(request)
+                                .ofLeg(all.get(0).remark())));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(

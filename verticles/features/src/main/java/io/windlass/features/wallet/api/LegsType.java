@@ -167,7 +167,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     @Override
     public Document schema() {
         // Generators name a class after the title, and "void" alone is a reserved word.
-// TypeScript takes the first class by name whose members are present, and a hold has those of a capture.
+        // TypeScript takes the first class by name whose members are present, and a hold has those of a capture.
         List<Document> kinds = Stream.of(HoldLeg.Op.values())
                 .map(op -> schema((op == HoldLeg.Op.HOLD ? "authorization" : op.word()) + "_leg", fields(op)))
                 .toList();

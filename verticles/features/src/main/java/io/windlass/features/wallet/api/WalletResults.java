@@ -94,7 +94,9 @@ final class WalletResults {
                                     Member.of(WalletFields.TO),
                                     AMOUNT,
                                     CODE,
-                                    amount("reversed", "0.00"), Member.of(WalletFields.DESCRIPTION).sometimes(), Member.of(WalletFields.METADATA).sometimes())))));
+                                    amount("reversed", "0.00"),
+                                    Member.of(WalletFields.DESCRIPTION).sometimes(),
+                                    Member.of(WalletFields.METADATA).sometimes())))));
 
     static final Result PHASES = Result.of(
             Member.of(WalletFields.TRANSACTION_ID),
@@ -137,7 +139,8 @@ final class WalletResults {
     /** The logged refusals; a group also logs why one of its holds is missing. */
     private static List<String> refusals(boolean ofGroups) {
         return Stream.of(WalletRejection.values())
-                .filter(why -> why.isFinal() || (ofGroups && (why.isSometimesFinal() || why == WalletRejection.IDEMPOTENCY_MISMATCH)))
+                .filter(why -> why.isFinal()
+                        || (ofGroups && (why.isSometimesFinal() || why == WalletRejection.IDEMPOTENCY_MISMATCH)))
                 .map(WalletRejection::code)
                 .toList();
     }

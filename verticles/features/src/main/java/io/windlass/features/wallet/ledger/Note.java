@@ -143,12 +143,19 @@ public record Note(
 
     /** Returns a copy with details and this value date. */
     public Note dated(Optional<LocalDate> day) {
-        return new Note(description, metadata, original, Optional.of(new Details(day, holdId(), reference())), marks, own);
+        return new Note(
+                description, metadata, original, Optional.of(new Details(day, holdId(), reference())), marks, own);
     }
 
     /** Returns a copy with details, for money that the hold {@code holdId} pays. */
     public Note paidBy(String holdId) {
-        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId, reference())), marks, own);
+        return new Note(
+                description,
+                metadata,
+                original,
+                Optional.of(new Details(valueDate(), holdId, reference())),
+                marks,
+                own);
     }
 
     /** Returns a copy that reverses {@code reversed}. */
@@ -191,7 +198,13 @@ public record Note(
         Optional<String> reference = request.find(WalletFields.REFERENCE);
         return reference.isEmpty()
                 ? this
-                : new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId(), reference)), marks, own);
+                : new Note(
+                        description,
+                        metadata,
+                        original,
+                        Optional.of(new Details(valueDate(), holdId(), reference)),
+                        marks,
+                        own);
     }
 
     /** The client's text that finds the payment. */
@@ -245,7 +258,11 @@ public record Note(
         metadata.write(sink);
         int reversed = original.map(one -> (one.isRest ? REST : AMOUNT) | (one.part.isPresent() ? PART : 0))
                 .orElse(0);
-        sink.u8(reversed | (hasDetails() ? DETAILS : 0) | (reference().isPresent() ? REFERENCE : 0) | marks | (own.isPresent() ? REMARK : 0));
+        sink.u8(reversed
+                | (hasDetails() ? DETAILS : 0)
+                | (reference().isPresent() ? REFERENCE : 0)
+                | marks
+                | (own.isPresent() ? REMARK : 0));
         original.ifPresent(one -> {
             Transfer.write(one.id, 0, sink);
             sink.u64(one.amount);
@@ -280,7 +297,8 @@ public record Note(
         Optional<LocalDate> day = Optional.of(source.u32())
                 .filter(number -> number != NO_DAY)
                 .map(number -> LocalDate.ofEpochDay(number));
-return new Details(day, source.text(), (flags & REFERENCE) == 0 ? Optional.empty() : Optional.of(source.text()));
+        return new Details(
+                day, source.text(), (flags & REFERENCE) == 0 ? Optional.empty() : Optional.of(source.text()));
     }
 
     private static Original original(int flags, Source source) {
