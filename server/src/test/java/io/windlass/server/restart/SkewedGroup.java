@@ -83,6 +83,13 @@ final class SkewedGroup {
         deliver(route, machine -> machine.submit(feature, command, then));
     }
 
+    private <S> void submit(Feature<S> feature, Verb.Intent<S> intent, Consumer<Reply> then) {
+        intent.spread()
+                .ifPresentOrElse(
+                        plan -> run(feature, plan.apply(1), then),
+                        () -> submit(feature, intent.route(), intent.command(), then));
+    }
+
     private void deliver(Route route, Consumer<Machine> task) {
         time.schedule(() -> task.accept(machines.get(route.partition(LOGS).orElseThrow())), random.nextInt(20 * MILLI));
     }
@@ -92,11 +99,7 @@ final class SkewedGroup {
                         LOGS,
                         (one, next) -> deliver(
                                 one.route(), machine -> machine.partition().ask(feature, one.question(), next)),
-                        (one, next) -> submit(
-                                feature,
-                                one.in(LOGS, 1).route(),
-                                one.in(LOGS, 1).command(),
-                                next))
+                        (one, next) -> submit(feature, one, next))
                 .run(plan, then);
     }
 
@@ -107,11 +110,7 @@ final class SkewedGroup {
                 .orElseThrow();
         var request = good(ReadRequest.read(0, feature.shared(rows(feature, 0)), endpoint.fields(), fields));
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-            Verb.Intent<S> intent = good(submit.reader().read(request)).in(LOGS, 1);
-            intent.spread()
-                    .ifPresentOrElse(
-                            plan -> run(feature, plan.apply(1), then),
-                            () -> submit(feature, intent.route(), intent.command(), then));
+            submit(feature, good(submit.reader().read(request)), then);
         } else if (endpoint.verb() instanceof Verb.Ask<S> ask) {
             run(feature, good(ask.reader().read(request)), then);
         } else {
