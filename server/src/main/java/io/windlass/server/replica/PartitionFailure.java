@@ -3,6 +3,7 @@ package io.windlass.server.replica;
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.ports.StoredFileException;
+import io.windlass.kernel.scrub.CorruptFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ public record PartitionFailure(Throwable cause) {
 
     /** Whether a file is damaged or incomplete, so that another start from it would fail too. */
     boolean isDamage() {
-        return cause instanceof DamagedLogException || cause instanceof DamagedArchiveException;
+        return cause instanceof CorruptFileException;
     }
 
     /** Whether the disk failed or a file on it is damaged, which a copy from other nodes may cure. */

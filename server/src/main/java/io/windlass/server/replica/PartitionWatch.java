@@ -306,11 +306,7 @@ public final class PartitionWatch extends FileNews {
     @Override
     public void damaged(IOException cause) {
         traces.add("partition " + partition + " refuses requests that need an unreadable file", cause);
-        needsRebuild(cause);
-    }
 
-    /** Has the replica rebuilt as soon as its group can do without it. */
-    public void needsRebuild(IOException cause) {
         if (PartitionFailure.of(cause).isOfDisk()) {
             damage = Optional.of(cause);
         }
