@@ -45,6 +45,14 @@ groups:
           summary: "No node leads partition {{ $labels.partition }}"
           description: "Its writes fail until a quorum of nodes is connected."
 
+      - alert: WindlassUnderReplicated
+        expr: max by (job) (windlass_partitions_under_replicated) > 0
+        for: 10m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} partitions lack a sound replica"
+          description: "windlass status names the node: start it, or repair its disk. Stop no other node meanwhile."
+
       - alert: WindlassPartitionStopped
         expr: windlass_partition_running == 0
         for: 2m

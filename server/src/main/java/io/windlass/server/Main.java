@@ -14,6 +14,7 @@ import io.windlass.server.config.Systems;
 import io.windlass.server.process.BuildInfo;
 import io.windlass.server.process.Hangup;
 import io.windlass.server.process.OwnName;
+import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -78,7 +79,8 @@ public final class Main {
                 && !config.http().keys().isEmpty()) {
             LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
         }
-        JournalReplay.run(disk);
+        List<Integer> stored = GroupCounts.partitions(disk);
+        JournalReplay.salvage(disk, journal -> ReplicaThreads.logs(journal, stored));
         if (config.peers().listenHost().isPresent()) {
             OwnName.await(config.peers().listenHost().get());
         }

@@ -68,10 +68,9 @@ final class Node {
      * A node that has not started; holds its data directory.
      *
      * @param maker makes the systems that it serves
-     * @param onDiskFailure receives the reason why the node must exit: its disk failed, a file is
-     *     damaged, or its data belongs to another cluster
+     * @param onMistake receives the reason why the node must exit: its data belongs to another cluster
      */
-    Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
+    Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onMistake) {
         this.config = config;
         this.disk = disk;
         this.vertx = Vertx.vertx(new VertxOptions()
@@ -92,9 +91,9 @@ final class Node {
                 this::link,
                 HazelcastDirectory.start(config.peers().directory(), registry),
                 engines::sinks);
-        this.partitions = partitions(onDiskFailure);
+        this.partitions = partitions();
         this.data = new DataGuard(
-                vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onDiskFailure);
+                vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onMistake);
         service.whenMissing(partitions::foundMissing);
         peers.ifPresent(this::join);
         live.join(service, features, partitions);
@@ -122,7 +121,7 @@ final class Node {
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
-    private NodePartitions partitions(Consumer<String> onDiskFailure) {
+    private NodePartitions partitions() {
         return new NodePartitions(
                 new GroupCounts(disk),
                 new Replicas(
@@ -132,8 +131,7 @@ final class Node {
                         features,
                         service,
                         registry,
-                        name -> peers.map(others -> others.isReachable(name)).orElse(false),
-                        onDiskFailure),
+                        name -> peers.map(others -> others.isReachable(name)).orElse(false)),
                 peers);
     }
 

@@ -126,16 +126,13 @@ final class NodeInfo implements NodeStatus {
 
     @Override
     public Optional<Unavailable> trouble() {
-        if (!service.isOpen()) {
+        if (!service.isOpen() || !partitions.isComplete()) {
             String why = partitions.standings().stream()
                     .filter(ReplicaStatus::hasFailed)
                     .map(ReplicaStatus::trouble)
                     .findFirst()
-                    .orElseGet(data::waitsFor);
+                    .orElse(service.isOpen() ? "groups other than money are starting" : data.waitsFor());
             return Optional.of(new Unavailable(Reason.STARTING, why));
-        }
-        if (!partitions.isComplete()) {
-            return Optional.of(new Unavailable(Reason.STARTING, "groups other than money are starting"));
         }
         return partitions.trouble().map(why -> new Unavailable(Reason.NO_LEADER, why));
     }

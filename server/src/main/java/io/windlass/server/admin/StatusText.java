@@ -18,7 +18,13 @@ final class StatusText {
     static String of(JsonObject status) {
         JsonObject node = status.getJsonObject("node");
         JsonObject cluster = status.getJsonObject("cluster", new JsonObject());
-        String text = summary(status, node) + "\n\n" + partitions(node, cluster);
+        TextTable summary = summary(status, node);
+        for (JsonObject one : ApiForms.objects(cluster, "partitions")) {
+            if (!one.getJsonArray("missing", new JsonArray()).isEmpty()) {
+                summary.add("missing", "partition " + one.getValue("partition") + " on " + words(one, "missing"));
+            }
+        }
+        String text = summary + "\n\n" + partitions(node, cluster);
         return ApiForms.objects(cluster, "nodes").size() > 1 ? text + "\n\n" + nodes(cluster) : text;
     }
 

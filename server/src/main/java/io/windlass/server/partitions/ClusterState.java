@@ -125,6 +125,7 @@ record ClusterState(
     private void place(DocumentWriter out, int number) {
         text(out, "leader", partitions.leader(number).or(() -> view.leader(number)));
         out.texts("replicas", replicas(number));
+        out.texts("missing", view.missing(number, config.peers().names()));
     }
 
     private static void text(DocumentWriter out, String name, Optional<String> value) {

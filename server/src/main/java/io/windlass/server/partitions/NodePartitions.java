@@ -181,9 +181,13 @@ public final class NodePartitions {
         Future<Void> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
             all.put(partition.verticle().settings().number(), partition);
+            service.expect(partition.verticle());
             deployed = deployed.compose(done -> partition.deploy());
         }
-        OpenGroup opening = new OpenGroup(own, () -> {
+        // The rest of a start writes to money, except on a single node with one partition.
+        boolean mustOpen = group.equals(config.money())
+                && (own.size() > 1 || config.peers().names().size() > 1);
+        OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
             service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
             align(group);
         });
@@ -207,13 +211,7 @@ public final class NodePartitions {
         partition
                 .start(replica, () -> openings.forEach(OpenGroup::look))
                 .onSuccess(moved -> placement.delete(number))
-                .onFailure(problem -> failed(number, problem));
-    }
-
-    private void failed(int number, Throwable problem) {
-        if (!isStopping) {
-            placement.failed(number, problem);
-        }
+                .onFailure(problem -> LOG.error("the replica of partition {} could not start or end", number, problem));
     }
 
     /** Takes the newest view, which may have groups that another node has created. */
@@ -233,6 +231,11 @@ public final class NodePartitions {
     /** The cluster as this node sees it. Any thread. */
     public ClusterView cluster() {
         return placement.view();
+    }
+
+    long underReplicated() {
+        return cluster()
+                .underReplicated(List.copyOf(all.keySet()), config.peers().names());
     }
 
     public NodePlacement placement() {

@@ -14,16 +14,18 @@ import io.windlass.kernel.raft.replica.ReplicaFiles;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
-import io.windlass.server.replica.PartitionFailure;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.IntPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
 
-    private static final long RETRY_MILLIS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(NodePlacement.class);
+    private static final long RETRY_MILLIS = 3_000;
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
@@ -100,20 +102,10 @@ public final class NodePlacement {
                 .executeBlocking(deletion, false)
                 .onSuccess(deleted -> agent().deleted(partition))
                 .onFailure(problem -> {
-                    if (problem instanceof IOException
-                            && !PartitionFailure.of(problem).isOfDisk()) {
-                        // The disk may be too full even for the marker.
-                        maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
-                    } else {
-                        failed(partition, problem);
-                    }
+                    // The disk may be too full even for the marker, or still failing.
+                    LOG.warn("partition {} could not be deleted, retrying: {}", partition, problem.toString());
+                    maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
                 });
-    }
-
-    /** Ends the node, since a replica could not be started or deleted. */
-    void failed(int partition, Throwable problem) {
-        PartitionFailure failure = PartitionFailure.of(problem);
-        maker.onDiskFailure().accept("partition " + partition + " stopped: " + failure.words());
     }
 
     void handOver() {

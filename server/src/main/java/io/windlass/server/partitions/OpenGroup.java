@@ -16,12 +16,15 @@ final class OpenGroup {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
     private final List<NodePartition> partitions;
+    private final boolean mustOpen;
     private final Runnable open;
     private final Promise<Void> known = Promise.promise();
     private long servedSinceNanos = System.nanoTime();
     private boolean isOpen;
 
-    OpenGroup(List<NodePartition> partitions, Runnable open) {
+    /** With {@code mustOpen}, {@link #known} also waits for failed partitions. */
+    OpenGroup(List<NodePartition> partitions, boolean mustOpen, Runnable open) {
+        this.mustOpen = mustOpen;
         this.partitions = partitions;
         this.open = open;
     }
@@ -44,7 +47,9 @@ final class OpenGroup {
             if (isOpen) {
                 open.run();
             }
-            known.tryComplete();
+            if (isOpen || !mustOpen) {
+                known.tryComplete();
+            }
         }
     }
 }

@@ -61,9 +61,7 @@ final class PlacementHost implements ReplicaHost {
     @Override
     public void failed(Throwable cause) {
         PartitionFailure failure = PartitionFailure.of(cause);
-        if (failure.isOfDisk()) {
-            maker.onDiskFailure().accept("the placement stopped: " + failure.words());
-        } else if (!failure.words().equals(lastFailure)) {
+        if (!failure.words().equals(lastFailure)) {
             lastFailure = failure.words();
             LOG.error("the placement could not be written, retrying: {}", lastFailure);
         }

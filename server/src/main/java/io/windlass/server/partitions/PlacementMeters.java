@@ -23,8 +23,8 @@ public final class PlacementMeters {
         gauge(
                 registry,
                 "windlass_partitions_under_replicated",
-                "Placed partitions with fewer voting replicas up than they should have",
-                () -> partitions.cluster().underReplicated());
+                "Partitions with fewer sound replicas than they should have",
+                partitions::underReplicated);
     }
 
     private static int moves(ClusterView view) {

@@ -36,7 +36,6 @@ import java.util.function.Predicate;
  * @param service notified of changes to shared tables
  * @param registry receives their meters
  * @param isReachable whether another node is connected
- * @param onDiskFailure called when a disk failure has stopped a replica; the node must exit
  */
 public record Replicas(
         NodeConfig config,
@@ -45,8 +44,7 @@ public record Replicas(
         List<Feature<?>> features,
         NodeService service,
         MeterRegistry registry,
-        Predicate<String> isReachable,
-        Consumer<String> onDiskFailure) {
+        Predicate<String> isReachable) {
     /** The partitions of a group without replicas, not deployed, lowest first. */
     List<PartitionVerticle> of(PartitionGroup group) {
         List<Feature<?>> all = features(features, group.name());
@@ -90,8 +88,7 @@ public record Replicas(
                         number,
                         service,
                         meters,
-                        settings.limits().budget().tables(),
-                        onDiskFailure),
+                        settings.limits().budget().tables()),
                 new PreferredLeader(number, peers.node(), peers.names(), isReachable));
     }
 

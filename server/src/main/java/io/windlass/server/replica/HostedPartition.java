@@ -6,8 +6,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** One replica, from its start until it stops or moves to another node. */
 public final class HostedPartition {
@@ -45,12 +45,32 @@ public final class HostedPartition {
         this.settings = settings;
         this.watch = watch;
         this.preference = preference;
-        watch.whenStopped(this::startAgain);
     }
 
-    /** Schedules a restart. Runs on the partition's loop, so undeploying cancels the timer. */
-    private void startAgain(Duration pause) {
-        vertx.setTimer(pause.toMillis(), timer -> partition.restart());
+    /**
+     * Restarts the replica after each failure, or ends a broken one if {@code canRebuild}. The timer is on the
+     * partition's loop, so undeploying cancels it.
+     */
+    void whenStopped(Runnable action, BooleanSupplier canRebuild) {
+        watch.whenStopped(pause -> {
+            action.run();
+            vertx.setTimer(pause.toMillis(), timer -> {
+                if (!canRebuild.getAsBoolean() || !watch.discardIfBroken()) {
+                    partition.restart();
+                }
+            });
+        });
+    }
+
+    /** Takes a replica out of service if a request has met damage: first its lead, with the next call the rest. */
+    void stopIfDamaged() {
+        watch.damage().ifPresent(cause -> {
+            if (watch.standing().isLeading()) {
+                partition.handOver(Optional.empty());
+            } else {
+                partition.send(running -> running.giveUp(cause));
+            }
+        });
     }
 
     public PartitionWatch watch() {

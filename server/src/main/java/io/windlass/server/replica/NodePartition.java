@@ -16,6 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * One partition on this node, with or without a replica. Changed on the loop of the node's
  * partitions, read on any thread.
+ *
+ * <p>A replica that has stopped stands aside until it has caught up again: other nodes answer in its place. A damaged
+ * one is deleted like one that has moved, and the placement starts an empty one, which joins as a new member.
  */
 public final class NodePartition {
     private static final Logger LOG = LoggerFactory.getLogger(NodePartition.class);
@@ -29,6 +32,8 @@ public final class NodePartition {
     private volatile ClusterView view = ClusterView.EMPTY;
     private Optional<String> deployment = Optional.empty();
     private boolean hasCaughtUp;
+    private boolean isCatchingUp;
+    private volatile boolean isRebuilt;
 
     /** The newest deployment, start or end of a replica, which {@link #undeploy} waits for. */
     private Future<Void> changing = Future.succeededFuture();
@@ -97,8 +102,12 @@ public final class NodePartition {
                     .replicas(number, version)
                     .filter(any -> now.leader(number).isEmpty())
                     .orElse(now.replicas(number)));
-            verticle.leadership().reported(now.leader(number).filter(leader -> !leader.equals(node)));
         }
+        // A replica that hangs in a sync hears of no election.
+        boolean isNewer =
+                standing().filter(own -> own.term() < now.term(number)).isPresent();
+        boolean isNeeded = now.isPlaced() || isNewer || isAside();
+        verticle.leadership().reported(now.leader(number).filter(leader -> isNeeded && !leader.equals(node)), isNewer);
     }
 
     /**
@@ -110,15 +119,27 @@ public final class NodePartition {
     public Future<Void> start(HostedPartition own, Runnable onChange) {
         replica = Optional.of(own);
         hasCaughtUp = false;
-        changing = own.deploy().compose(done -> view.isPlaced() ? Future.succeededFuture() : verticle.serve());
+        isCatchingUp = false;
+        own.whenStopped(
+                () -> {
+                    verticle.standAside(own.watch().standing().trouble());
+                    context.runOnContext(nothing -> {
+                        follow(view);
+                        serveWhenReady(own, onChange);
+                    });
+                },
+                () -> view.canRebuild(number, node));
+        changing = own.deploy()
+                .compose(done -> view.isPlaced() || isAside() ? Future.succeededFuture() : verticle.serve());
         home(own.watch().failedOnce()).onSuccess(done -> onChange.run());
-        home(changing.compose(done -> own.ready()).compose(done -> verticle.serve()))
-                .onSuccess(done -> {
-                    hasCaughtUp = true;
-                    onChange.run();
-                });
+        serveWhenReady(own, onChange);
         return changing.compose(done -> home(own.watch().removed())).compose(done -> {
-            LOG.info("partition {} has moved to other nodes, and is deleted here", number);
+            isRebuilt = own.watch().standing().isStopped();
+            if (isRebuilt) {
+                LOG.warn("partition {} is deleted here, and rebuilt from the other nodes", number);
+            } else {
+                LOG.info("partition {} has moved to other nodes, and is deleted here", number);
+            }
             replica = Optional.empty();
             hasCaughtUp = false;
             changing = home(own.end());
@@ -126,8 +147,28 @@ public final class NodePartition {
         });
     }
 
+    private void serveWhenReady(HostedPartition own, Runnable onChange) {
+        if (!isCatchingUp) {
+            isCatchingUp = true;
+            home(changing.compose(done -> own.ready()).compose(done -> verticle.serve()))
+                    .onSuccess(done -> {
+                        isCatchingUp = false;
+                        hasCaughtUp = true;
+                        onChange.run();
+                        if (isAside() && replica.equals(Optional.of(own))) {
+                            serveWhenReady(own, onChange);
+                        }
+                    });
+        }
+    }
+
+    private boolean isAside() {
+        return verticle.failure().isPresent();
+    }
+
     public State state() {
-        if (hasCaughtUp || (view.isPlaced() && view.lead(number).isPresent() && role() != Role.VOTER)) {
+        boolean isRelayed = (view.isPlaced() && role() != Role.VOTER) || (hasFailed() && !verticle.isLocal());
+        if (hasCaughtUp || (isRelayed && view.lead(number).isPresent())) {
             return State.SERVED;
         }
         if (hasFailed()) {
@@ -157,7 +198,8 @@ public final class NodePartition {
 
     /** Whether its replica here has failed at least once. */
     private boolean hasFailed() {
-        return replica.filter(own -> own.watch().failedOnce().isComplete()).isPresent();
+        return isRebuilt
+                || replica.filter(own -> own.watch().failedOnce().isComplete()).isPresent();
     }
 
     /**
@@ -185,7 +227,8 @@ public final class NodePartition {
                     case VOTER -> !own.isRunning();
                     case BYSTANDER -> !own.isRunning() && verticle.isLocal();
                 })
-                .map(ReplicaStatus::trouble);
+                .map(ReplicaStatus::trouble)
+                .or(() -> verticle.failure().filter(any -> role() != Role.BYSTANDER && !verticle.isLocal()));
     }
 
     private Optional<ReplicaStatus> standing() {
@@ -194,6 +237,8 @@ public final class NodePartition {
 
     /** Call once a second. */
     public void share() {
+        replica.filter(own -> own.watch().damage().isPresent() && view.worksWithout(number, node))
+                .ifPresent(HostedPartition::stopIfDamaged);
         replica.ifPresent(own -> own.share(
                 view.placement().of(number).map(place -> place.target().get(0))));
     }

@@ -2,7 +2,6 @@ package io.windlass.server.replica;
 
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.JournalFailedException;
 import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,11 +21,12 @@ public record PartitionFailure(Throwable cause) {
         return new PartitionFailure(thrown instanceof UncheckedIOException wrapped ? wrapped.getCause() : thrown);
     }
 
-    /**
-     * Whether the disk failed or a file on it is damaged: then no partition of this node can rely
-     * on it, and a start from the log would fail or lose something. After everything else a
-     * partition can start again.
-     */
+    /** Whether a file is damaged or incomplete, so that another start from it would fail too. */
+    boolean isDamage() {
+        return cause instanceof DamagedLogException || cause instanceof DamagedArchiveException;
+    }
+
+    /** Whether the disk failed or a file on it is damaged, which a copy from other nodes may cure. */
     public boolean isOfDisk() {
         return cause instanceof IOException
                 && !(cause instanceof StoredFileException)
@@ -37,7 +37,6 @@ public record PartitionFailure(Throwable cause) {
     /** Whether a write found no free block, which resolves as data is deleted. */
     boolean isOutOfSpace() {
         return cause instanceof IOException
-                && !(cause instanceof JournalFailedException)
                 && NO_SPACE.matcher(String.valueOf(cause.getMessage())).find();
     }
 
@@ -57,9 +56,7 @@ public record PartitionFailure(Throwable cause) {
             return damaged.getMessage();
         }
         if (cause instanceof DamagedArchiveException damaged) {
-            return damaged.getMessage()
-                    + "; put it back from a backup, or remove it and start again: it is made anew"
-                    + " from the log";
+            return damaged.getMessage() + ". Restore this file from a backup, unless other nodes rebuild the replica.";
         }
 
         if (cause instanceof StoredFileException) {
@@ -72,10 +69,7 @@ public record PartitionFailure(Throwable cause) {
             return "the process has too many open files; raise its limit, for example with" + " LimitNOFILE of systemd";
         }
         return isOfDisk()
-                ? "its disk failed, "
-                        + cause.getMessage()
-                        + "; nothing more is written. Repair the disk, then start"
-                        + " again: what was acknowledged is kept"
+                ? "its disk failed, " + cause.getMessage() + ": repair the disk, and it continues by itself"
                 : "this is a bug, " + cause;
     }
 }

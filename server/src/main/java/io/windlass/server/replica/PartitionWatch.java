@@ -12,6 +12,7 @@ import io.windlass.kernel.raft.DivergedException;
 import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
 import io.windlass.server.progress.ProgressBar;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,7 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class PartitionWatch extends FileNews {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWatch.class);
 
-    private static final Duration FULL_DISK_PAUSE = Duration.ofSeconds(8);
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final String node;
@@ -32,7 +32,7 @@ public final class PartitionWatch extends FileNews {
     private final PartitionMeters meters;
     private final MemoryPool tables;
     private final ProgressBar progress;
-    private final Consumer<String> onDiskFailure;
+
     private final StackTraces traces = new StackTraces(LOG);
     private final Restarts restarts = new Restarts();
     private final Promise<Void> decided = Promise.promise();
@@ -45,16 +45,11 @@ public final class PartitionWatch extends FileNews {
     private long replayFromNanos = startNanos;
     private final LeaderNews leaders;
     private volatile ReplicaStatus standing;
+    private volatile Optional<Throwable> damage = Optional.empty();
     private volatile long tableBytes;
     private volatile Headroom headroom;
 
-    public PartitionWatch(
-            String node,
-            int partition,
-            NodeService service,
-            PartitionMeters meters,
-            MemoryPool tables,
-            Consumer<String> onDiskFailure) {
+    public PartitionWatch(String node, int partition, NodeService service, PartitionMeters meters, MemoryPool tables) {
         super(partition);
         this.node = node;
         this.partition = partition;
@@ -65,7 +60,7 @@ public final class PartitionWatch extends FileNews {
         this.tables = tables;
         this.headroom = Headroom.ample(tables.name());
         this.progress = ProgressBar.onTerminal(System.err);
-        this.onDiskFailure = onDiskFailure;
+
         meters.watch(this::standing);
     }
 
@@ -84,7 +79,7 @@ public final class PartitionWatch extends FileNews {
         return failed.future();
     }
 
-    /** Completes when the replica has stopped because its group has let it go. */
+    /** Completes when the replica has stopped for good: its group has let it go, or it is to be rebuilt. */
     Future<Void> removed() {
         return removed.future();
     }
@@ -267,6 +262,7 @@ public final class PartitionWatch extends FileNews {
     private void known(boolean isBack) {
         decided.tryComplete();
         if (isBack) {
+            restarts.cured();
             onBack.run();
         }
     }
@@ -312,12 +308,34 @@ public final class PartitionWatch extends FileNews {
         traces.add("partition " + partition + " could not serve a request because of a bug", cause);
     }
 
-    /**
-     * Quarantines a diverged replica for inspection. A disk failure stops the node; any other
-     * failure restarts the partition.
-     */
+    @Override
+    public void damaged(IOException cause) {
+        traces.add("partition " + partition + " refuses requests that need an unreadable file", cause);
+        needsRebuild(cause);
+    }
+
+    /** Has the replica rebuilt as soon as its group can do without it. */
+    public void needsRebuild(IOException cause) {
+        if (PartitionFailure.of(cause).isOfDisk()) {
+            damage = Optional.of(cause);
+        }
+    }
+
+    /** The damage that a request has met since the replica started. Any thread. */
+    Optional<Throwable> damage() {
+        return damage;
+    }
+
+    /** Ends a stopped replica for good if only a copy from other nodes can cure it. */
+    boolean discardIfBroken() {
+        return restarts.isBroken() && removed.tryComplete();
+    }
+
+    /** Quarantines a diverged replica for inspection; any other failure restarts the partition. */
     @Override
     public void failed(Throwable cause) {
+        boolean isDamaged = damage.filter(cause::equals).isPresent();
+        damage = Optional.empty();
         if (cause instanceof ReplicaRemovedException) {
             removed.tryComplete();
             return;
@@ -336,19 +354,13 @@ public final class PartitionWatch extends FileNews {
         if (cause instanceof FilesReplacedException) {
             standing = standing.stopped(cause.getMessage());
             LOG.info("partition {} is restarting: {}", partition, cause.getMessage());
+            restarts.cured();
             onStopped.accept(Restarts.PAUSE);
             return;
         }
         PartitionFailure failure = PartitionFailure.of(cause);
         standing = standing.stopped(failure.words());
-        if (failure.isOfDisk()) {
-            onDiskFailure.accept("partition " + partition + " stopped: " + failure.words());
-            return;
-        }
-        Duration pause = restarts.failed(System.nanoTime());
-        if (failure.isOutOfSpace() && pause.compareTo(FULL_DISK_PAUSE) > 0) {
-            pause = FULL_DISK_PAUSE;
-        }
+        Duration pause = restarts.failed(System.nanoTime(), failure, isDamaged || failure.isDamage());
         tell(failure, pause);
         meters.failed();
         failed.tryComplete();

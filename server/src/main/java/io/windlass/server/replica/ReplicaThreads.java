@@ -3,7 +3,10 @@ package io.windlass.server.replica;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.edge.node.hosting.RaftVerticle;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.PartitionFiles;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -40,6 +43,14 @@ public final class ReplicaThreads {
                 raft.computeIfAbsent(group + "-" + index % RAFT_THREADS, name -> deployed(raftMaker.apply(name))),
                 share("reader-" + suffix),
                 share("history-" + suffix));
+    }
+
+    /** The directories of the logs that may have used a journal, on a machine with any number of processors. */
+    public static List<String> logs(String journal, List<Integer> partitions) {
+        return partitions.stream()
+                .filter(number -> journal.startsWith(GroupKind.having(number).groupName() + "-"))
+                .map(number -> PartitionFiles.log(number).directory())
+                .toList();
     }
 
     private LoopVerticle.Share share(String name) {

@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import org.junit.jupiter.api.Test;
 
-/** Only a disk failure ends the process, and the log names the cause. */
+/** Only a disk failure leads to a rebuild, and the log names the cause. */
 class PartitionFailureTest {
     @Test
     void aWriteThatFailedIsOfTheDisk() {

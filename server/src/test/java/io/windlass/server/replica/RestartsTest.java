@@ -1,7 +1,10 @@
 package io.windlass.server.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +38,21 @@ class RestartsTest {
                 .mapToObj(i -> restarts.failed(i).toSeconds())
                 .toList()
                 .toString();
+    }
+
+    @Test
+    void onlyRepeatedDiskErrorsCountAsDamage() {
+        Restarts replica = new Restarts();
+        for (int i = 0; i < 9; i++) {
+            replica.failed(0, PartitionFailure.of(new IOException("No space left on device")), false);
+        }
+        for (int i = 0; i < 5; i++) {
+            assertFalse(replica.isBroken());
+            assertEquals(
+                    8,
+                    replica.failed(0, PartitionFailure.of(new IOException("Input/output error")), false)
+                            .toSeconds());
+        }
+        assertTrue(replica.isBroken());
     }
 }

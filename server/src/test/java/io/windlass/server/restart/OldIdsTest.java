@@ -85,7 +85,8 @@ class OldIdsTest {
         for (int id = 0; id < TRANSFERS; id++) {
             machine.begin(reply -> {}, "POST /v1/transfers", transfer(id, "1.00"));
         }
-        machine.time().until(machine::hasFailed);
+        Machine damaged = machine;
+        damaged.time().until(() -> damaged.note("request failed").isPresent());
         disk.kill();
         disk.restart();
         machine = new Machine(disk, AGEING).boot();
@@ -95,13 +96,15 @@ class OldIdsTest {
     }
 
     @Test
-    void damageThatALookupMeetsStopsThePartition() throws IOException {
+    void damageThatALookupMeetsFailsOnlyItsRequest() throws IOException {
         Machine machine = worked();
         String path = ARCHIVE + "/" + disk.list(ARCHIVE).get(0);
         disk.flip(path, 2 * 4_096 + 100, 1);
         machine.begin(reply -> {}, "POST /v1/transfers", transfer(0, "1.00"));
-        machine.time().until(machine::hasFailed);
-        String note = machine.note("failed").orElseThrow();
+        machine.time().until(() -> machine.note("request failed").isPresent());
+        transfers(machine, TRANSFERS, TRANSFERS + 10);
+        assertFalse(machine.hasFailed());
+        String note = machine.note("request failed").orElseThrow();
         assertTrue(note.endsWith("is damaged in file " + path + " at offset 8192"), note);
     }
 

@@ -39,6 +39,8 @@ final class Accidents {
         }
         known.put("delay", new Slowness(cluster, relay, Slowness.Cause.DELAY));
         known.put("narrow", new Slowness(cluster, relay, Slowness.Cause.NARROW));
+        known.put("damaged-disk", new DamagedDisk(cluster));
+        known.put("stale-disk", new StaleDisk(cluster, scratch));
         if (Firewall.isAllowed()) {
             known.put("firewall", new Firewall(cluster, relay));
         } else {
@@ -60,11 +62,11 @@ final class Accidents {
     /**
      * Draws the name of the next fault; every fault occurs once before any repeats.
      *
-     * @param kinds the prefix that the name must have
+     * @param kinds the pattern that the name must match
      */
     String draw(Random random, String kinds) {
         if (deck.isEmpty()) {
-            known.keySet().stream().filter(name -> name.startsWith(kinds)).forEach(deck::add);
+            known.keySet().stream().filter(name -> name.matches(kinds)).forEach(deck::add);
             Collections.shuffle(deck, random);
         }
         return deck.remove(deck.size() - 1);

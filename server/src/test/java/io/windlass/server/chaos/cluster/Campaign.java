@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 final class Campaign implements AutoCloseable {
 
     private static final int DISK_MEBIBYTES = 2_048;
+    private static final int SICK_GAP_MILLIS = 3_000;
     private static final int RELAY_PORTS = 400;
     private static final int PEER_PORTS = 200;
     private static final int BINARY_PORTS = 100;
@@ -67,8 +68,8 @@ final class Campaign implements AutoCloseable {
         cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", Integer.toString(partitions));
         // Small segments fill a disk soon, and make the node create and delete many files.
         cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
-        int last = cluster.nodes().size();
-        this.disk = Tmpfs.tryOf(Files.createDirectories(cluster.data(last)), DISK_MEBIBYTES);
+
+        this.disk = Tmpfs.tryOf(Files.createDirectories(cluster.data(FullDisk.NODE)), DISK_MEBIBYTES);
         this.accidents = new Accidents(cluster, relay, directory, disk, DISK_MEBIBYTES);
         Runtime.getRuntime().addShutdownHook(new Thread(this::abandon));
     }
@@ -80,6 +81,11 @@ final class Campaign implements AutoCloseable {
      */
     void run(Plan plan, Consumer<String> onAccident) throws IOException {
         run(load -> befall(plan, load, onAccident));
+        effects().forEach((name, effect) -> {
+            if (plan.isOfSickness() && effect.gapMillis() > SICK_GAP_MILLIS) {
+                history.find(Kind.WRONG, name, "no write was answered for " + effect.gapMillis() + " ms");
+            }
+        });
     }
 
     /** Like {@link #run(Plan, Consumer)}, with the steps of a {@link Growth} as the accidents. */
@@ -223,6 +229,9 @@ final class Campaign implements AutoCloseable {
             LockSupport.parkNanos(next - System.nanoTime());
             next = System.nanoTime() + plan.period().toNanos();
             befall(accidents.draw(random, plan.kinds()), plan.period(), onAccident);
+            if (plan.isOfSickness()) {
+                Likeness.awaitSound(cluster);
+            }
             next = Math.max(next, System.nanoTime());
         }
         LockSupport.parkNanos(Math.min(next, end) - System.nanoTime());

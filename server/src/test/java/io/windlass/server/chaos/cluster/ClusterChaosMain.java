@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterChaosMain {
     private static final String USAGE = """
-            usage: scripts/chaos --nodes 3 [--minutes M | --cycles N] [--period SECONDS] [--seed S]
+            usage: scripts/chaos --nodes 3 [--minutes M | --cycles N | --sick ROUNDS] [--period SECONDS] [--seed S]
                                  [--partitions N (1)] [--customers N (120, 2.5 requests/s each)]
             An accident befalls three nodes under load every 30 seconds, for M minutes (30); or N
             times one or two are killed. Then all nodes are compared with what clients know.\
@@ -31,6 +31,8 @@ public final class ClusterChaosMain {
             "--minutes",
             30L,
             "--cycles",
+            0L,
+            "--sick",
             0L,
             "--grow",
             0L,
@@ -50,6 +52,9 @@ public final class ClusterChaosMain {
     }
 
     private static Plan plan(Map<String, Long> options) {
+        if (options.get("--sick") > 0) {
+            return Plan.sickness(Math.toIntExact(options.get("--sick")));
+        }
         int cycles = Math.toIntExact(options.get("--cycles"));
         Duration length = Duration.ofMinutes(options.get("--minutes"));
         return cycles > 0 ? Plan.kills(cycles) : Plan.of(length, Duration.ofSeconds(options.get("--period")));

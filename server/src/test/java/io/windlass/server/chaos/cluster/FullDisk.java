@@ -7,12 +7,19 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.Random;
 
-/** Fills the disk of one node, which soon uses up the space preallocated for its log. */
+/** Fills the disk of the leader, which soon uses up the space preallocated for its log. */
 record FullDisk(Cluster cluster, Tmpfs disk, int mebibytes) implements Accident {
+    /** The node with the small disk; a handover prefers it by its name. */
+    static final int NODE = 1;
+
     private static final int MILLIS = 15_000;
 
     @Override
     public String begin(Random random) throws IOException {
+        int leader = cluster.leader();
+        if (leader != NODE) {
+            cluster.client(leader).post("/v1/cluster/handover", "");
+        }
         FileStore store = Files.getFileStore(disk.mount());
         long used = store.getTotalSpace() - store.getUnallocatedSpace();
         disk.resize((int) (used >> 20) + 1);
@@ -22,8 +29,7 @@ record FullDisk(Cluster cluster, Tmpfs disk, int mebibytes) implements Accident 
     @Override
     public void end() throws IOException {
         disk.resize(mebibytes);
-        // A follower that could not begin a segment has ended, as after any failed write.
-        cluster.run("start");
+        Likeness.awaitReady(cluster);
     }
 
     @Override

@@ -58,4 +58,19 @@ final class Likeness {
                 .map(Got::body)
                 .toList();
     }
+
+    /** Waits until all nodes are ready, without starting any. */
+    static void awaitReady(Cluster cluster) {
+        for (int node : cluster.nodes()) {
+            Await.untilAsserted(() -> cluster.client(node).get("/health/ready").expect(200));
+        }
+    }
+
+    /** Waits until no node misses a replica. */
+    static void awaitSound(Cluster cluster) {
+        for (int node : cluster.nodes()) {
+            Await.until(() ->
+                    cluster.client(node).get("/metrics").body().contains("windlass_partitions_under_replicated 0"));
+        }
+    }
 }

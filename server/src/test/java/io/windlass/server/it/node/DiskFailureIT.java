@@ -1,9 +1,11 @@
 package io.windlass.server.it.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -11,18 +13,23 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.Tracer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A disk that fails ends the node; a log that is damaged does not start; nothing is lost. */
+/** A single node outlives a failing disk and damaged files, names them, and goes on when they are mended. */
 class DiskFailureIT {
     private static final int TRANSFERS = 50;
     private static final String SEGMENT = "partitions/1/00000000000000000001.log";
@@ -30,9 +37,10 @@ class DiskFailureIT {
     @TempDir
     private Path directory;
 
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"fdatasync", "pwrite64"})
-    void aDiskThatFailsEndsTheNodeBeforeItAcknowledgesAnything(String call) throws Exception {
+    void aDiskThatFailsAcknowledgesNothingUntilItIsRepaired(String call) throws Exception {
         Tracer.assumeHere(directory);
         Path data = directory.resolve("data");
         try (RunningServer server = launch(data).startReady()) {
@@ -41,10 +49,10 @@ class DiskFailureIT {
             try (Tracer tracer = Tracer.failing(call, server.pid(), directory)) {
                 assertTrue(tracer.isAttached() && server.isAlive(), server::stderr);
                 assertThrows(IOException.class, () -> acknowledge(http, "lost-1"));
-                assertEquals(1, server.awaitExit(), server::stderr);
+                server.awaitError("its disk failed, Input/output error");
             }
-            assertTrue(server.lastLine().startsWith("windlass: partition 1 stopped: its disk failed"), server::stderr);
-            assertTrue(server.lastLine().contains("Input/output error"), server::stderr);
+            awaitReady(http);
+            everythingIsThere(http);
         }
         try (RunningServer server = launch(data).startReady()) {
             everythingIsThere(server.client());
@@ -52,7 +60,7 @@ class DiskFailureIT {
     }
 
     @Test
-    void aCommittedFrameThatIsDamagedStopsTheStartAndChangesNothing() throws IOException {
+    void aCommittedFrameThatIsDamagedStopsItsPartitionUntilTheFileIsRestored() throws IOException {
         Path data = directory.resolve("data");
         try (RunningServer server = launch(data).startReady()) {
             fill(server.client());
@@ -62,20 +70,68 @@ class DiskFailureIT {
         long at = indexOf(Files.readAllBytes(segment), "t-7");
         flip(segment, at);
         byte[] damaged = Files.readAllBytes(segment);
-        try (RunningServer server = launch(data).start()) {
-            assertEquals(1, server.awaitExit(), server::stderr);
-            String last = server.lastLine();
-            assertTrue(last.startsWith("windlass: "), server::stderr);
-            assertTrue(last.contains(SEGMENT), server::stderr);
-            assertTrue(last.matches(".* at offset \\d+\\..*Restore this file.*"), server::stderr);
-            long offset = Long.parseLong(last.replaceFirst(".* at offset (\\d+).*", "$1"));
-            assertTrue(offset <= at && at - offset < 1 << 18, last);
+        int port = Launch.freePort();
+        Client http = new Client(URI.create("http://127.0.0.1:" + port));
+        try (RunningServer server = launch(data).with("http.port=" + port).start()) {
+            server.awaitError("Restore this file");
+            String detail = http.get("/health/ready").expect(503).at("/detail");
+            assertTrue(detail.contains(SEGMENT), detail);
+            long offset = Long.parseLong(detail.replaceFirst(".* at offset (\\d+).*", "$1"));
+            assertTrue(offset <= at && at - offset < 1 << 18, detail);
+            String refusal = http.get("/v1/accounts/alice").expect(503).body();
+            assertTrue(refusal.contains(SEGMENT), refusal);
+            assertEquals(ByteBuffer.wrap(damaged), ByteBuffer.wrap(Files.readAllBytes(segment)));
+
+            flip(segment, at);
+            awaitReady(http);
+            everythingIsThere(http);
         }
-        assertEquals(ByteBuffer.wrap(damaged), ByteBuffer.wrap(Files.readAllBytes(segment)));
-        flip(segment, at);
-        try (RunningServer server = launch(data).startReady()) {
-            everythingIsThere(server.client());
+    }
+
+    @Test
+    void aDamagedFileOfIdsRefusesOnlyTheTransfersThatNeedIt() throws IOException {
+        Path data = directory.resolve("data");
+        try (RunningServer server =
+                launch(data).with("ids.hot=1024").with("ids.sealed=1024").startReady()) {
+            Client http = server.client();
+            fill(http);
+            for (int round = 0; round < 5; round++) {
+                batch(http, round);
+            }
+            server.awaitError("ids up to");
+            batch(http, 5);
+            Path file;
+            try (Stream<Path> all = Files.list(data.resolve("partitions/1/archive"))) {
+                file = all.filter(one -> one.toString().endsWith(".sealed"))
+                        .sorted()
+                        .findFirst()
+                        .orElseThrow();
+            }
+            flip(file, Files.size(file) / 2);
+
+            String results = batch(http, 0);
+
+            assertTrue(results.contains("replica-behind") && results.contains("SUCCEEDED"), results);
+            String id = results.replaceFirst("(?s).*?(b-0-\\d+)[^}]*replica-behind.*", "$1");
+            String refusal =
+                    http.post(Bodies.TRANSFER_PATH, body(id)).expect(503).body();
+            assertTrue(refusal.contains(file.getFileName().toString()), refusal);
+            acknowledge(http, "new");
+            http.get("/v1/accounts/alice/balance").has("/posted", "6051.00");
+            flip(file, Files.size(file) / 2);
+            assertFalse(batch(http, 0).contains("replica-behind"));
         }
+    }
+
+    private static String batch(Client http, int round) {
+        String all = IntStream.range(0, 1_000)
+                .mapToObj(i -> body("b-" + round + "-" + i))
+                .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
+        return http.post("/v1/transfers/batch", all).expect(200).body();
+    }
+
+    private static void awaitReady(Client http) {
+        Await.untilAsserted(() -> http.get("/health/ready").expect(200));
     }
 
     private static Launch launch(Path data) {

@@ -3,7 +3,6 @@ package io.windlass.server.simulation.harness;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.job.Wakeups;
-import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.node.Headroom;
@@ -17,6 +16,7 @@ import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.StartPoint;
 import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.server.simulation.wallet.Ledger;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -279,15 +279,15 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     @Override
     public void committed(int events, long nanos) {}
 
-    /** No request may throw here. If one meets damage, the operator stops the node to mend it. */
+    /** The operator stops the node to mend the file. */
+    @Override
+    public void damaged(IOException cause) {
+        partition().giveUp(cause);
+    }
+
+    /** No request may throw here. */
     @Override
     public void requestFailed(Throwable cause) {
-        if (cause.getCause() instanceof DamagedLogException damage) {
-            if (!failed) {
-                partition().failed(damage);
-            }
-            return;
-        }
         throw cause instanceof Violation violation
                 ? violation
                 : new Violation("a request met an exception: " + cause, cause);

@@ -18,6 +18,11 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     public static final Unavailable UNDER_WAY = new Unavailable(
             Reason.OUTCOME_UNKNOWN, "the change has not reached every partition yet: send the same request again");
 
+    /** The answer to a request that needs a damaged file, which the message of {@code cause} names. */
+    public static Unavailable unreadable(Throwable cause) {
+        return new Unavailable(Reason.REPLICA_BEHIND, "a file cannot be read: " + cause.getMessage());
+    }
+
     /** The reason for which a request cannot be served now. */
     public enum Reason {
         /** The node is overloaded; nothing was executed. */

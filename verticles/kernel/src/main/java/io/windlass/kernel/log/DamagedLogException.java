@@ -12,26 +12,29 @@ public final class DamagedLogException extends IOException {
 
     /** Names the file and the offset of the damage, and what to do. */
     public DamagedLogException(String file, long offset, String what) {
-        this(file, offset, what, "Restore this file from a backup or from another replica, then start again.");
-    }
-
-    private DamagedLogException(String file, long offset, String what, String advice) {
-        super("damaged log: " + what + " in file " + file + " at offset " + offset
-                + ". Committed events are affected, so nothing was changed. " + advice);
-        this.file = file;
-        this.damage = what + " in file " + file + " at offset " + offset;
-    }
-
-    /** Damage that keeps a journal from being replayed. No backup and no other node has a copy of a journal. */
-    static DamagedLogException ofJournal(String file, long offset, String what) {
-        return new DamagedLogException(
+        this(
                 file,
-                offset,
-                what,
-                "In a cluster, empty the data directory of this node and start again: it copies the data from the"
-                        + " others. A single node needs a restore from a backup, unless only its process"
-                        + " has ended, and not the machine or the disk: then the logs are complete, so delete"
-                        + " journal and partitions/*.needs-journal.");
+                what + " in file " + file + " at offset " + offset,
+                "Restore this file from a backup, unless other nodes rebuild the replica.");
+    }
+
+    private DamagedLogException(String file, String damage, String advice) {
+        super("damaged log: " + damage + ". " + advice);
+        this.file = file;
+        this.damage = damage;
+    }
+
+    /** Damage that has kept a journal from being replayed. No backup and no other node has a copy of a journal. */
+    static DamagedLogException ofJournal(String marker, String damage) {
+        return new DamagedLogException(
+                marker,
+                damage,
+                "A single node needs a restore from a backup, unless only its process has ended, and not the machine"
+                        + " or the disk: then the log is complete, so delete " + marker + ".");
+    }
+
+    String file() {
+        return file;
     }
 
     /** The damage with its file and offset, without advice. */

@@ -6,10 +6,14 @@ import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the journals that the last process has left. */
@@ -22,12 +26,63 @@ public final class JournalReplay {
 
     private static final String MARKER_SUFFIX = ".needs-journal";
 
+    /** Marks a replica whose log may lack acknowledged writes, and holds the reason. */
+    private static final String INCOMPLETE = "/incomplete";
+
     private JournalReplay() {}
 
     /** Repeats the writes of all journals, and deletes them. Runs before any replica starts. */
     public static void run(Disk disk) throws IOException {
+        run(disk, journals(disk));
+    }
+
+    /**
+     * Like {@link #run(Disk)}, but damage stops only the replicas that it may affect.
+     *
+     * @param users the directories of the logs that may have used the journal with a name
+     */
+    public static void salvage(Disk disk, Function<String, List<String>> users) throws IOException {
+        for (String journal : journals(disk)) {
+            salvage(disk, journal, users.apply(journal.substring(DIRECTORY.length() + 1)));
+        }
+    }
+
+    static void salvage(Disk disk, String journal, Collection<String> users) throws IOException {
+        try {
+            run(disk, journals(disk).stream().filter(journal::equals).toList());
+        } catch (DamagedLogException found) {
+            boolean isOfJournal = found.file().equals(journal);
+            Optional<String> marker = Optional.empty();
+            for (String directory : isOfJournal ? users : List.of(parent(found.file()))) {
+                if (!disk.list(directory).isEmpty()) {
+                    marker = Optional.of(directory + INCOMPLETE);
+                    disk.replace(marker.get(), found.damage().getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            if (isOfJournal) {
+                if (marker.isPresent() && siblings(disk, journal).contains(journal)) {
+                    // It may be the only copy of some writes, so it stays until a rebuild.
+                    disk.move(journal, marker.get() + ".journal");
+                }
+                delete(disk, journal);
+            } else {
+                salvage(disk, journal, users);
+            }
+        }
+    }
+
+    /** Refuses a replica that has lost writes of its journal. */
+    public static void requireComplete(ReadableDisk disk, String directory) throws IOException {
+        Optional<byte[]> reason = disk.read(directory + INCOMPLETE);
+        if (reason.isPresent()) {
+            throw DamagedLogException.ofJournal(
+                    directory + INCOMPLETE, new String(reason.get(), StandardCharsets.UTF_8));
+        }
+    }
+
+    private static void run(Disk disk, List<String> journals) throws IOException {
         for (Map.Entry<String, List<JournalBatch.Write>> segment :
-                bySegment(disk).entrySet()) {
+                bySegment(disk, journals).entrySet()) {
             try (DiskFile file = disk.open(segment.getKey())) {
                 for (JournalBatch.Write write : segment.getValue()) {
                     if (write.offset() + write.bytes().remaining() > file.bytes()) {
@@ -38,7 +93,7 @@ public final class JournalReplay {
                 file.sync();
             }
         }
-        for (String journal : journals(disk)) {
+        for (String journal : journals) {
             delete(disk, journal);
         }
     }
@@ -55,7 +110,7 @@ public final class JournalReplay {
     /** Whether segments of a stopped node lack bytes that a journal has, as after a power failure. */
     public static boolean isNeeded(ReadableDisk disk) throws IOException {
         for (Map.Entry<String, List<JournalBatch.Write>> segment :
-                bySegment(disk).entrySet()) {
+                bySegment(disk, journals(disk)).entrySet()) {
             try (DiskReader reader = disk.reader(segment.getKey())) {
                 for (JournalBatch.Write write : segment.getValue()) {
                     ByteBuffer stored = ByteBuffer.allocate(write.bytes().remaining());
@@ -69,9 +124,10 @@ public final class JournalReplay {
         return false;
     }
 
-    private static Map<String, List<JournalBatch.Write>> bySegment(ReadableDisk disk) throws IOException {
+    private static Map<String, List<JournalBatch.Write>> bySegment(ReadableDisk disk, List<String> journals)
+            throws IOException {
         Map<String, List<JournalBatch.Write>> writes = new TreeMap<>();
-        for (String journal : journals(disk)) {
+        for (String journal : journals) {
             for (JournalBatch batch : batches(disk, journal)) {
                 batch.writes()
                         .forEach(write -> writes.computeIfAbsent(write.path(), any -> new ArrayList<>())
@@ -79,8 +135,9 @@ public final class JournalReplay {
             }
         }
         for (String segment : List.copyOf(writes.keySet())) {
-            if (siblings(disk, segment).isEmpty()) {
-                // An operator has deleted the replica, so that it is rebuilt from its peers.
+            List<String> files = siblings(disk, segment);
+            if (files.isEmpty() || files.contains(parent(segment) + INCOMPLETE)) {
+                // The replica is rebuilt from its peers.
                 writes.remove(segment);
             } else {
                 requireFile(disk, segment);
@@ -109,12 +166,12 @@ public final class JournalReplay {
             batches = JournalBatch.readAll(content.flip());
         }
         if (batches.isEmpty() && siblings(disk, marker(journal)).contains(marker(journal))) {
-            throw DamagedLogException.ofJournal(journal, 0, "the header is unreadable");
+            throw new DamagedLogException(journal, 0, "the header is unreadable");
         }
         int end = 0;
         for (JournalBatch batch : batches) {
             if (batch.at() != end) {
-                throw DamagedLogException.ofJournal(journal, end, "a batch is unreadable although later ones follow");
+                throw new DamagedLogException(journal, end, "a batch is unreadable although later ones follow");
             }
             end = batch.end();
         }
@@ -123,12 +180,16 @@ public final class JournalReplay {
 
     private static void requireFile(ReadableDisk disk, String path) throws IOException {
         if (!siblings(disk, path).contains(path)) {
-            throw DamagedLogException.ofJournal(path, 0, "the file is missing");
+            throw new DamagedLogException(path, 0, "the file is missing");
         }
     }
 
     private static List<String> siblings(ReadableDisk disk, String path) throws IOException {
-        String directory = path.substring(0, path.lastIndexOf('/'));
+        String directory = parent(path);
         return disk.list(directory).stream().map(name -> directory + "/" + name).toList();
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, path.lastIndexOf('/'));
     }
 }

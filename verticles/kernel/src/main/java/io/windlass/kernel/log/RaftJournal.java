@@ -35,6 +35,7 @@ public final class RaftJournal {
     private final String path;
     private final byte[] zeroBlock;
     private final Set<DiskFile> unsynced = new LinkedHashSet<>();
+    private final Set<String> directories = new LinkedHashSet<>();
     private Optional<IOException> failure = Optional.empty();
     private State state = State.ABSENT;
     private DiskFile file;
@@ -42,6 +43,7 @@ public final class RaftJournal {
     private long epoch;
     private long offset;
     private int logs;
+    private boolean hasSyncFailed;
 
     /**
      * The name and the sizes of a journal.
@@ -75,9 +77,28 @@ public final class RaftJournal {
     }
 
     /** Counts a log that opens. A single log syncs its own segment, which costs less. */
-    void join() throws IOException {
-        requireSound();
+    void join(String directory) {
+        directories.add(directory);
         logs++;
+    }
+
+    /** Replays a failed journal once all its logs have closed, and throws until then. Call before reading a log. */
+    public void recover() throws IOException {
+        if (failure.isPresent() && logs == 0) {
+            if (state == State.OPEN) {
+                state = State.UNAVAILABLE;
+                file.close();
+            }
+            JournalReplay.salvage(disk, path, directories);
+            unsynced.clear();
+            state = State.ABSENT;
+            failure = Optional.empty();
+        }
+        requireSound();
+    }
+
+    boolean hasSyncFailed() {
+        return hasSyncFailed;
     }
 
     /** Releases the last segment of a log that closes. The last log deletes the file, so a clean stop leaves none. */
@@ -129,6 +150,7 @@ public final class RaftJournal {
         try {
             segment.sync();
         } catch (IOException e) {
+            hasSyncFailed = true;
             throw unsynced.contains(segment) ? fail(e) : e;
         }
     }
@@ -190,11 +212,12 @@ public final class RaftJournal {
     }
 
     private IOException fail(Throwable cause) {
+        hasSyncFailed = true;
         failure = Optional.of(new JournalFailedException(cause));
         return failure.get();
     }
 
-    private void requireSound() throws IOException {
+    void requireSound() throws IOException {
         if (failure.isPresent()) {
             throw failure.get();
         }

@@ -37,6 +37,7 @@ public final class SegmentedLog implements Closeable {
 
     /** The same for a log that shares {@code journal} with others. */
     public SegmentedLog(Disk disk, LogSettings settings, LogEnd end, RaftJournal journal) throws IOException {
+        journal.requireSound();
         this.disk = disk;
         this.journal = journal;
         this.settings = settings;
@@ -50,7 +51,23 @@ public final class SegmentedLog implements Closeable {
             file = disk.open(path);
             stageHeader();
         }
-        journal.join();
+        journal.join(settings.directory());
+    }
+
+    /** Writes the end of the log again if a sync has failed, which may leave bytes in the page cache alone. */
+    public void rewriteUnsynced() throws IOException {
+        int length = (int) Math.min(offset, (long) settings.unsyncedBytesMax() + settings.frameBytesMax());
+        if (journal.hasSyncFailed() && length > 0) {
+            ByteBuffer end = ByteBuffer.allocate(length);
+            file.read(offset - length, end);
+            file.writeCached(offset - length, end.flip());
+            file.sync();
+        }
+    }
+
+    /** Makes sure that no replay of the journal writes to this log. */
+    public void checkpoint() throws IOException {
+        journal.release(file);
     }
 
     /** Stages a frame at the end of the log; it is durable after the next {@link #flush}. */
@@ -106,6 +123,8 @@ public final class SegmentedLog implements Closeable {
      * preallocate them.
      */
     public boolean hasRoom(int bytes) throws IOException {
+        // An idle log has to close too, before a failed journal can recover.
+        journal.requireSound();
         long end = offset + staged.position() + bytes;
         if (end <= file.bytes()) {
             return prepare(end);

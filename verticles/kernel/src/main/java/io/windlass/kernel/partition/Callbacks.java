@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.partition.node.PartitionObserver;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
@@ -24,5 +25,14 @@ record Callbacks(PartitionObserver observer) {
         } catch (RuntimeException | Error e) {
             observer.requestFailed(e);
         }
+    }
+
+    /** Tells the observer of an unreadable file; false for any other cause. */
+    boolean reportIfDamage(Throwable cause) {
+        if (cause instanceof IOException damage) {
+            observer().damaged(damage);
+            return true;
+        }
+        return false;
     }
 }

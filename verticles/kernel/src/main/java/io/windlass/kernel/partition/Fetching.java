@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.upkeep.Archivist;
 import io.windlass.kernel.rule.Moment;
@@ -8,6 +9,7 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
 import io.windlass.kernel.table.RowNotFetchedException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -86,10 +88,11 @@ final class Fetching {
         waiting = true;
         archivist.fetch(
                 doubts,
-                rows -> {
+                (rows, unreadable) -> {
                     waiting = false;
                     fetched = true;
                     rows.forEach(naming::answer);
+                    unreadable.forEach(naming::fail);
                     inbox.unpark();
                     onReady.run();
                 },
@@ -106,6 +109,8 @@ final class Fetching {
             Invariant.hold(!isReady(), "a decision lacks a row and has not declared it");
             hasMissed = true;
             return Optional.empty();
+        } catch (UncheckedIOException damage) {
+            return Optional.of(Outcome.answered(Unavailable.unreadable(damage.getCause())));
         }
     }
 

@@ -117,7 +117,10 @@ final class Inquiries {
         private void fetch(List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
             int searched = files;
             files = archivist.files();
-            Archivist.Receiver again = rows -> {
+            Archivist.Receiver again = (rows, unreadable) -> {
+                if (isAnswered) {
+                    return;
+                }
                 goOn();
                 Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
                 if (archivist.files() != searched) {
@@ -132,7 +135,10 @@ final class Inquiries {
         }
 
         private void diskFailed(Throwable cause) {
-            reply(Replies.internalError());
+            reply(
+                    cause instanceof RuntimeException
+                            ? Replies.internalError()
+                            : Reply.of(Unavailable.unreadable(cause)));
             onError.accept(cause);
         }
 

@@ -81,7 +81,7 @@ public final class Partition implements Consensus.Listener {
         this.hosts = new FeatureStates(features);
         this.tables = hosts.tables();
         this.callbacks = new Callbacks(observer);
-        this.lookup = new EventLookup(consensus, world, reader, hosts, this::giveUp, observer);
+        this.lookup = new EventLookup(consensus, world, reader, hosts, this::notRead, observer);
         this.upkeep = new Upkeep(world, limits, reader, hosts, consensus, observer);
         this.applied = new AppliedLog(number, hosts, lookup, upkeep);
         this.inquiries = new Inquiries(
@@ -90,7 +90,7 @@ public final class Partition implements Consensus.Listener {
                 tables.ageing().committed(),
                 upkeep.archivist(),
                 limits.lookups(),
-                this::giveUp,
+                this::notRead,
                 callbacks);
         this.inbox = new Inbox(limits);
         this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock(), observer);
@@ -98,7 +98,7 @@ public final class Partition implements Consensus.Listener {
         builder = new FrameBuilder(hosts.newCodec(), () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         upkeep.archivist().whenMoved(inbox::forgetNear);
-        this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::giveUp);
+        this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
         this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         this.decided = applied.end();
@@ -362,7 +362,14 @@ public final class Partition implements Consensus.Listener {
         }
     }
 
-    private void giveUp(Throwable cause) {
+    private void notRead(Throwable cause) {
+        if (phase != Phase.STOPPED && !callbacks.reportIfDamage(cause)) {
+            giveUp(cause);
+        }
+    }
+
+    /** Stops the partition and its member of the group. */
+    public void giveUp(Throwable cause) {
         consensus.stop();
         failed(cause);
     }

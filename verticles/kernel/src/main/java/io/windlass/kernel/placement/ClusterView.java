@@ -124,11 +124,50 @@ public final class ClusterView {
         return moves;
     }
 
-    /** The number of partitions with fewer voters that are up than they should have. */
-    public long underReplicated() {
+    /** Whether a node is up, and its replica votes, keeps up and has a disk as good as the others'. */
+    public boolean isSound(int partition, String node) {
+        return isUp(node)
+                && reports.get(node).held().contains(partition)
+                && !reports.get(node).sick().contains(partition);
+    }
+
+    /** Whether a partition has a leader, and most of its voters are sound and on other nodes than {@code node}. */
+    public boolean worksWithout(int partition, String node) {
+        List<String> voters = replicas(partition);
+        long others = voters.stream()
+                .filter(one -> !one.equals(node) && isSound(partition, one))
+                .count();
+        return leader(partition).isPresent() && others > voters.size() / 2;
+    }
+
+    /**
+     * Whether a node may delete its replica and copy it anew. The replica must have stopped a while ago, so that two
+     * damaged ones do not count on each other.
+     */
+    public boolean canRebuild(int partition, String node) {
+        return worksWithout(partition, node) && !node.equals(leaders.get(partition));
+    }
+
+    /** The nodes that should have a sound replica and have none; without a placement, {@code all} should. */
+    public List<String> missing(int partition, List<String> all) {
+        List<String> voters = replicas(partition);
+        List<String> due = placement
+                .of(partition)
+                .map(place -> voters.size() < place.target().size() ? place.nodes() : voters)
+                .orElse(all);
+        return due.stream().filter(node -> !isSound(partition, node)).sorted().toList();
+    }
+
+    /** The number of partitions with fewer sound replicas than they should have. */
+    public long underReplicated(List<Integer> unplaced, List<String> all) {
+        if (!isPlaced()) {
+            return unplaced.stream()
+                    .filter(partition -> !missing(partition, all).isEmpty())
+                    .count();
+        }
         return placement.partitions().entrySet().stream()
                 .filter(one -> replicas(one.getKey()).stream()
-                                .filter(this::isUp)
+                                .filter(node -> isSwitchedOff(one.getKey()) ? isUp(node) : isSound(one.getKey(), node))
                                 .count()
                         < Math.max(placement.replicas(), one.getValue().target().size()))
                 .count();

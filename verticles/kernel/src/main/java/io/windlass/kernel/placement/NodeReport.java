@@ -20,6 +20,7 @@ import java.util.TreeSet;
  * @param held the partitions of which it has files or runs a replica
  * @param filling those of them whose files outside the log it still copies
  * @param leads the partitions that it leads
+ * @param sick the held partitions whose groups cannot count on its replica; 0.3.0 reports none
  */
 public record NodeReport(
         PlacementSettings settings,
@@ -28,7 +29,8 @@ public record NodeReport(
         long placement,
         SortedSet<Integer> held,
         SortedSet<Integer> filling,
-        SortedMap<Integer, Lead> leads) {
+        SortedMap<Integer, Lead> leads,
+        SortedSet<Integer> sick) {
     /** Whether it has a partition other than the placement's own. */
     boolean hasData() {
         return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
@@ -58,6 +60,8 @@ public record NodeReport(
             sink.u8(lead.learners().size());
             lead.learners().forEach((node, percent) -> sink.text(node).u8(percent));
         });
+        sink.u16(sick.size());
+        sick.forEach(sink::u16);
     }
 
     static NodeReport read(Source source) {
@@ -77,7 +81,8 @@ public record NodeReport(
                 source.u64(),
                 new TreeSet<>(numbers(source)),
                 new TreeSet<>(numbers(source)),
-                new TreeMap<>());
+                new TreeMap<>(),
+                new TreeSet<>());
 
         for (int left = source.u16(); left > 0; left--) {
             int partition = source.u16();
@@ -86,6 +91,9 @@ public record NodeReport(
                 lead.learners().put(source.text(), source.u8());
             }
             read.leads.put(partition, lead);
+        }
+        if (source.remaining() > 0) {
+            read.sick.addAll(numbers(source));
         }
         return read;
     }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.placement;
 
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
@@ -199,6 +200,9 @@ public final class PlacementAgent {
         seats.forEach((partition, seat) -> seat.lead().ifPresent(lead -> leads.put(partition, lead)));
         SortedSet<Integer> filling = new TreeSet<>(held);
         filling.removeIf(host::isWhole);
+        SortedSet<Integer> sick = new TreeSet<>(held);
+        sick.removeIf(partition ->
+                seats.containsKey(partition) && seats.get(partition).isSound());
         return new NodeReport(
                 settings.connectedTo(host.nodes()),
                 host.format(),
@@ -206,7 +210,8 @@ public final class PlacementAgent {
                 placement.version(),
                 new TreeSet<>(held),
                 filling,
-                leads);
+                leads,
+                sick);
     }
 
     private void startReplicas() {
@@ -244,7 +249,7 @@ public final class PlacementAgent {
     }
 
     private Seat seat(int partition) {
-        Seat seat = new Seat(() -> loop.execute(this::wake));
+        Seat seat = new Seat(world.clock(), () -> loop.execute(this::wake));
         seat.follow(view, partition, settings.bytesPerSecond());
         seats.put(partition, seat);
         held.add(partition);
@@ -259,22 +264,32 @@ public final class PlacementAgent {
 
     private void logFailed(Throwable cause) {
         log = Optional.empty();
-        if (!(cause instanceof ReplicaRemovedException)) {
-            restartLog(cause);
-            return;
+        if (cause instanceof ReplicaRemovedException) {
+            deleteLog();
+        } else {
+            host.failed(cause);
+            loop.schedule(() -> restartLog(cause), RESTART_NANOS);
         }
+    }
+
+    private void deleteLog() {
         try {
             new ReplicaFiles(world.disk(), logSettings).delete();
             deleted(Placement.OWN_GROUP);
         } catch (IOException e) {
             host.failed(e);
-            loop.schedule(() -> logFailed(cause), RESTART_NANOS);
+            loop.schedule(this::deleteLog, RESTART_NANOS);
         }
     }
 
     private void restartLog(Throwable cause) {
-        host.failed(cause);
-        loop.schedule(() -> seats.remove(Placement.OWN_GROUP), RESTART_NANOS);
+        if (isRunning
+                && cause instanceof DamagedLogException
+                && view.canRebuild(Placement.OWN_GROUP, settings.node())) {
+            deleteLog();
+        } else {
+            seats.remove(Placement.OWN_GROUP);
+        }
     }
 
     private void decided(Placement next) {

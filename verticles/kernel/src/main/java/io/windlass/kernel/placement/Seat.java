@@ -1,5 +1,6 @@
 package io.windlass.kernel.placement;
 
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import java.util.List;
 import java.util.Optional;
@@ -7,14 +8,21 @@ import java.util.stream.Stream;
 
 /** The link between one replica, on its Raft loop, and the {@link PlacementAgent}. */
 final class Seat implements ReplicaPlacement {
+    /** A replica that has not reported for this long hangs, as in a sync that does not return. */
+    private static final long SILENCE_NANOS = 3_000_000_000L;
+
+    private final Clock clock;
     private final Runnable onLeader;
+    private volatile long soundUntilNanos;
     private volatile Optional<Wanted> wanted = Optional.empty();
     private volatile Optional<Lead> lead = Optional.empty();
 
     /**
      * @param onLeader called when the replica begins or ceases to lead, or its voters change
      */
-    Seat(Runnable onLeader) {
+    Seat(Clock clock, Runnable onLeader) {
+        this.clock = clock;
+        this.soundUntilNanos = clock.monotonicNanos();
         this.onLeader = onLeader;
     }
 
@@ -30,6 +38,15 @@ final class Seat implements ReplicaPlacement {
         if (isNews) {
             onLeader.run();
         }
+    }
+
+    @Override
+    public void serves(boolean isSound) {
+        soundUntilNanos = clock.monotonicNanos() + (isSound ? SILENCE_NANOS : 0);
+    }
+
+    boolean isSound() {
+        return soundUntilNanos - clock.monotonicNanos() > 0;
     }
 
     Optional<Lead> lead() {

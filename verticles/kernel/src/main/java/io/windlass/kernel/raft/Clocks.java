@@ -16,7 +16,8 @@ import java.util.function.Supplier;
  * Compares the wall clocks of the group's nodes. The leader timestamps events, so a member with a
  * skewed clock leaves leadership to another if possible.
  *
- * <p>Each member broadcasts its time every second (TIME nanoseconds since 1970 u64). Network
+ * <p>Each member broadcasts its time every second (TIME nanoseconds since 1970 u64, and from
+ * format 4 on the strain u8 of its {@link DiskHealth}). Network
  * latency is ignored, being far below the threshold.
  *
  * <p>Used on the Raft loop.
@@ -39,17 +40,19 @@ final class Clocks {
     private final Clock clock;
     private final ReplicaLink link;
     private final RaftTasks tasks;
-    private final Runnable onWrong;
+    private final DiskHealth disk;
+    private final Runnable onPeriod;
     private final Map<String, Heard> heard = new HashMap<>();
     private long firstSearch;
     private long lastSearch;
+    private int strain;
 
     /** A sample of another node's clock offset, and when it was taken. */
-    private record Heard(long aheadNanos, long atNanos) {}
+    private record Heard(long aheadNanos, int strain, long atNanos) {}
 
     /**
      * @param self the id of this member
-     * @param onWrong called every second while the clock of this node is off
+     * @param onPeriod called every second, and when the strain of this member changes
      */
     Clocks(
             String self,
@@ -57,33 +60,59 @@ final class Clocks {
             Clock clock,
             ReplicaLink link,
             RaftTasks tasks,
-            Runnable onWrong) {
+            DiskHealth disk,
+            Runnable onPeriod) {
         this.self = self;
         this.others = others;
         this.clock = clock;
         this.link = link;
         this.tasks = tasks;
-        this.onWrong = onWrong;
+        this.disk = disk;
+        this.onPeriod = onPeriod;
     }
 
     /** Broadcasts the time now and then once per period. */
     void begin() {
+        broadcast();
+        tasks.after(PERIOD_NANOS, this::begin);
+    }
+
+    /** Broadcasts a new strain at once. Called after each batch of tasks. */
+    void look() {
+        if (strain != disk.strain()) {
+            strain = disk.strain();
+            tasks.enter(this::broadcast);
+        }
+    }
+
+    /** The strain of another node's disk above that of this one. */
+    int strainAbove(String node) {
+        return (heard.containsKey(node) ? heard.get(node).strain() : 0) - strain;
+    }
+
+    /** Whether another node has a better disk. */
+    boolean isStrained() {
+        return strain > 0 && heard.values().stream().anyMatch(other -> other.strain() < strain);
+    }
+
+    private void broadcast() {
         for (String node : others.get()) {
             Envelope envelope = new Envelope(Kind.TIME, self, "");
-            link.send(node, List.of(envelope.open(8).u64(clock.epochNanos()).toBytes()));
+            link.send(
+                    node,
+                    List.of(envelope.open(9).u64(clock.epochNanos()).u8(strain).toBytes()));
         }
         long now = clock.monotonicNanos();
         heard.values().removeIf(last -> now - last.atNanos() > KEPT_NANOS);
-        if (isWrong(Member.node(self))) {
-            onWrong.run();
-        }
-        tasks.after(PERIOD_NANOS, this::begin);
+        onPeriod.run();
     }
 
     /** Records another node's time. */
     void heard(Envelope envelope, Source source) {
         long ahead = source.u64() - clock.epochNanos();
-        heard.put(Member.node(envelope.sender()), new Heard(ahead, clock.monotonicNanos()));
+        heard.put(
+                Member.node(envelope.sender()),
+                new Heard(ahead, source.remaining() > 0 ? source.u8() : 0, clock.monotonicNanos()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.raft.messages.Envelope;
 import io.windlass.kernel.raft.messages.Tail;
 import io.windlass.kernel.raft.replica.GroupMembers;
@@ -71,5 +72,12 @@ record Departure(Library library, Supplier<ReplicaRecord> saved, Tail tail, Cons
 
     private boolean isPlaced() {
         return library.settings().placement().wanted().isPresent();
+    }
+
+    /** Handles an ACKNOWLEDGED message of {@link Supply}. Only the leader of a later term may shorten the log. */
+    void requireAcknowledged(Source message) throws DamagedLogException {
+        if (message.u32() == saved.get().term() && message.u64() > tail.durableIndex()) {
+            throw new DamagedLogException(library.settings().log().directory(), 0, "acknowledged entries are missing");
+        }
     }
 }

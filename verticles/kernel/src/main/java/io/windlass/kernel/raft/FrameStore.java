@@ -65,6 +65,11 @@ final class FrameStore implements RaftStore {
         return saved;
     }
 
+    /** Makes the log independent of the journal, so that its files may be replaced. */
+    void checkpoint() throws IOException {
+        guarded(log::checkpoint);
+    }
+
     /** Saves who founded the group. */
     void found(GroupMembers founders) throws IOException {
         save(saved.withFounders(founders));
@@ -149,6 +154,7 @@ final class FrameStore implements RaftStore {
             long bytes = unsyncedBytes;
             long nanos = clock.monotonicNanos() - started;
             unsyncedBytes = 0;
+            library.disk().synced(nanos);
             notices.addUnhurried(listener -> listener.synced(bytes, nanos));
         }
     }

@@ -37,27 +37,27 @@ final class HandOver {
 
     private final RaftTasks tasks;
     private final Leadership leadership;
-    private final Predicate<String> isWrong;
+    private final Clocks clocks;
     private final LongSupplier now;
     private final Runnable onLeft;
     private int elections;
 
     /**
-     * @param isWrong whether the clock of a node is wrong: it would not take the lead
+     * @param clocks knows the nodes with a wrong clock, which would not take the lead, and the better disks
      * @param now the time in milliseconds as MicroRaft counts it
      * @param onLeft called when the transfer ends or is abandoned, so that a member that still
      *     leads can resume
      */
-    HandOver(RaftTasks tasks, Leadership leadership, Predicate<String> isWrong, LongSupplier now, Runnable onLeft) {
+    HandOver(RaftTasks tasks, Leadership leadership, Clocks clocks, LongSupplier now, Runnable onLeft) {
         this.tasks = tasks;
         this.leadership = leadership;
-        this.isWrong = isWrong;
+        this.clocks = clocks;
         this.now = now;
         this.onLeft = onLeft;
     }
 
     /** Starts a transfer if this member decides and another is nearly up to date. */
-    void begin(RaftNode node, Optional<String> to) {
+    void begin(RaftNode node, Predicate<String> to) {
         RaftTasks.watch(
                 node.getReport().thenAccept(answer -> {
                     boolean isOneNear = next(answer.getResult(), to, NEAR).isPresent();
@@ -79,7 +79,7 @@ final class HandOver {
         return elections == 0 || !(message instanceof PreVoteRequest);
     }
 
-    private void look(RaftNode node, Optional<String> to, int steps) {
+    private void look(RaftNode node, Predicate<String> to, int steps) {
         if (steps == 0 || !leadership.leads()) {
             onLeft.run();
             return;
@@ -101,23 +101,24 @@ final class HandOver {
     }
 
     /** Finds the member that has every entry, once all entries have committed. */
-    private Optional<RaftEndpoint> settled(RaftNodeReport report, Optional<String> to) {
+    private Optional<RaftEndpoint> settled(RaftNodeReport report, Predicate<String> to) {
         RaftLogStats log = report.getLog();
         boolean isSettled = log.getCommitIndex() == log.getLastLogOrSnapshotIndex();
         return isSettled ? next(report, to, 0) : Optional.empty();
     }
 
     /** Finds a member that may lead and lacks at most {@code lacking} entries. */
-    private Optional<RaftEndpoint> next(RaftNodeReport report, Optional<String> to, int lacking) {
+    private Optional<RaftEndpoint> next(RaftNodeReport report, Predicate<String> to, int lacking) {
         RaftLogStats log = report.getLog();
         return log.getFollowerMatchIndices().entrySet().stream()
                 .filter(one -> one.getValue() >= log.getLastLogOrSnapshotIndex() - lacking)
                 .map(Map.Entry::getKey)
                 .filter(report.getCommittedMembers().getVotingMembers()::contains)
-                .filter(follower -> !isWrong.test(node(follower)))
+                .filter(follower -> !clocks.isWrong(node(follower)))
                 .filter(follower -> !isSilent(report, follower))
-                .filter(follower -> to.isEmpty() || to.get().equals(node(follower)))
-                .min(Comparator.comparing(HandOver::node));
+                .filter(follower -> to.test(node(follower)))
+                .min(Comparator.<RaftEndpoint>comparingInt(one -> clocks.strainAbove(node(one)))
+                        .thenComparing(HandOver::node));
     }
 
     /** Whether {@code follower} has stopped responding, even though it may be up to date. */

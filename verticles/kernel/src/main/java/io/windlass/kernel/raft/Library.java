@@ -26,7 +26,13 @@ import java.util.concurrent.TimeUnit;
  * @param settings the replica's settings
  * @param tasks runs MicroRaft's tasks
  */
-record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, RaftRounds rounds, RoundLink link) {
+record Library(
+        PartitionPorts world,
+        RaftSettings settings,
+        RaftTasks tasks,
+        RaftRounds rounds,
+        RoundLink link,
+        DiskHealth disk) {
     private static final int PENDING_ENTRIES = 2_000;
     private static final int HEARTBEAT_SECONDS = 1;
 
@@ -39,7 +45,7 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
     private static final int ELECTION_MILLIS = 1_000;
 
     Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, RaftRounds rounds) {
-        this(world, settings, tasks, rounds, new RoundLink(world.link(), rounds));
+        this(world, settings, tasks, rounds, new RoundLink(world.link(), rounds), new DiskHealth(world.clock()));
     }
 
     /** A reader of the entries that the library no longer holds. */
@@ -61,8 +67,8 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, Raf
         return new Digests(self, settings::others, link());
     }
 
-    Clocks clocks(String self, Runnable onWrong) {
-        return new Clocks(self, settings::others, world.clock(), link(), tasks, onWrong);
+    Clocks clocks(String self, Runnable onPeriod) {
+        return new Clocks(self, settings::others, world.clock(), link(), tasks, disk, onPeriod);
     }
 
     SilentLeader silentLeader(Leadership leadership, Runnable onSilence) {

@@ -42,6 +42,7 @@ final class LogSpace {
             notices.add(listener -> listener.room(enough));
         }
         DiskPressure now = pressure();
+        library.disk().space(enough, now);
         if (now != pressure) {
             pressure = now;
             notices.add(listener -> listener.pressure(now));

@@ -142,6 +142,7 @@ public final class RaftConsensus implements Consensus {
     /** Returns the failure of the journal, if the log could not leave it. */
     private Optional<Throwable> close() {
         if (tasks.stop()) {
+            settings.placement().serves(false);
             settings.placement().leads(Optional.empty());
             world.link().close();
         }
@@ -150,6 +151,7 @@ public final class RaftConsensus implements Consensus {
 
     private void beginRecovery(StartPoint from) throws IOException {
         String directory = settings.log().directory();
+        library.rounds().journal().recover();
         ReplicaRecord record = ReplicaFormat.load(world, settings);
         member = record.member();
         exchange = files.add(new FileExchange(member, world, settings, this::copied));
@@ -249,6 +251,7 @@ public final class RaftConsensus implements Consensus {
         if (running.has(offer.index(), offer.term())) {
             exchange.discardCopy();
         } else {
+            running.checkpoint();
             exchange.adopt(offer, running.record());
         }
     }
@@ -259,9 +262,9 @@ public final class RaftConsensus implements Consensus {
 
     private void afterTasks() {
         if (replica.isPresent() && !failed) {
+            orFail(() -> space.look(replica.get()));
             replica.get().look();
             lackedIndex = replica.get().lackedIndex();
-            orFail(() -> space.look(replica.get()));
         }
         if (applied() > hintedIndex && !failed) {
             hintedIndex = applied();

@@ -33,6 +33,9 @@ final class RaftMember {
     /** Limits holding an append to a fifth of the leader timeout. */
     private static final int HOLDS_MAX = 50;
 
+    /** The lag, in entries, beyond which a member counts as missing. */
+    private static final int LAG_MAX = 1_000;
+
     private final Library library;
     private final FrameStore store;
     private final Tail tail;
@@ -58,6 +61,7 @@ final class RaftMember {
     private Majority majority;
     private Appends appends;
     private RaftNode node;
+    private long leaderCommitIndex;
     private Optional<AppendEntriesRequest> held = Optional.empty();
 
     RaftMember(
@@ -88,9 +92,9 @@ final class RaftMember {
                 laggards,
                 this::appliedIndex,
                 () -> handOver(Optional.empty()));
-        this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
+        this.clocks = library.clocks(store.saved().member(), this::checkHealth);
         this.proposer = new Proposer(() -> node, leadership, library.tasks(), onError);
-        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, proposer::resume);
+        this.handOver = new HandOver(library.tasks(), leadership, clocks, library::millis, proposer::resume);
         this.digests = library.digests(store.saved().member());
 
         this.emptyAppends = new EmptyAppends(library.tasks());
@@ -175,14 +179,34 @@ final class RaftMember {
         stopIf(digests.isAlone(sequence, digest));
     }
 
+    /** A named node gets the lead only if its disk is no worse. */
     void handOver(Optional<String> to) {
-        handOver.begin(node, to);
+        handOver.begin(node, other -> to.isEmpty() || (to.get().equals(other) && clocks.strainAbove(other) <= 0));
+    }
+
+    private void checkHealth() {
+        if (clocks.isWrong(library.settings().node())) {
+            handOver(Optional.empty());
+        } else if (clocks.isStrained()) {
+            handOver.begin(node, other -> clocks.strainAbove(other) < 0);
+        }
+        library.settings()
+                .placement()
+                .serves(!clocks.isStrained()
+                        && membership.hasVote(node)
+                        && leaderCommitIndex - appliedIndex() <= LAG_MAX);
+    }
+
+    /** See {@link FrameStore#checkpoint}. */
+    void checkpoint() throws IOException {
+        store.checkpoint();
     }
 
     /** Releases waiting readers and frames. Called after each batch of tasks. */
     void look() {
         confirmations.applied(machine.appliedIndex());
         membership.look(node);
+        clocks.look();
         tail.releaseUntil(lackedIndex());
     }
 
@@ -209,6 +233,7 @@ final class RaftMember {
             case CONFIRMED -> confirmations.answered(node, source);
             case JOIN -> membership.step(node, envelope.sender(), source);
             case REMOVED -> departure.announced(source);
+            case ACKNOWLEDGED -> departure.requireAcknowledged(source);
             case TIME -> clocks.heard(envelope, source);
             case DIGEST -> stopIf(digests.isAlone(envelope, source));
 
@@ -229,6 +254,7 @@ final class RaftMember {
     private void handle(RaftMessage message) throws IOException {
         if (message instanceof AppendEntriesRequest append) {
             silentLeader.heard(append.getTerm());
+            leaderCommitIndex = append.getCommitIndex();
             if (!departure.isRemovedBy(append)) {
                 take(append);
             }
@@ -296,6 +322,7 @@ final class RaftMember {
             return;
         }
         laggards.heard(refusal.getSender(), refusal.getExpectedNextIndex() - 1);
+        supply.remind(refusal);
         if (refusal.getExpectedNextIndex() > 1) {
             matched(supply.translated(refusal));
         } else {

@@ -94,6 +94,7 @@ final class RaftRecovery implements Closeable {
                 library.settings().log(),
                 end,
                 library.rounds().journal()));
+        opened.rewriteUnsynced();
         tail.recovered(end.index());
         tail.places(opened::track);
         return opened;

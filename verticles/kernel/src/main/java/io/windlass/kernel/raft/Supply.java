@@ -97,6 +97,19 @@ final class Supply {
         matched.merge(member, response.getLastLogIndex(), Math::max);
     }
 
+    /**
+     * Tells a member that reports less than it has acknowledged in this term (ACKNOWLEDGED term u32, index u64). The
+     * rejection may just be late, so only the member can tell whether its disk has lost entries.
+     */
+    void remind(AppendEntriesFailureResponse refusal) {
+        String member = refusal.getSender().getId().toString();
+        long index = matched.getOrDefault(member, 0L);
+        if (refusal.getTerm() == term && index >= refusal.getExpectedNextIndex()) {
+            Envelope envelope = new Envelope(Envelope.Kind.ACKNOWLEDGED, self, member);
+            send(member, List.of(envelope.open(12).u32(term).u64(index).toBytes()));
+        }
+    }
+
     /** Converts a rejection into a success up to the follower's applied index. */
     AppendEntriesSuccessResponse translated(AppendEntriesFailureResponse refusal) {
         return MODELS.createAppendEntriesSuccessResponseBuilder()

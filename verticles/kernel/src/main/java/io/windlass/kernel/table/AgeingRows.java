@@ -2,6 +2,8 @@ package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.archive.Filters;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +26,7 @@ final class AgeingRows<R> implements Rows<R> {
     private final Rows<R> inMemory;
     private final Named named = new Named();
     private final Map<Key, Optional<long[]>> fetched = new HashMap<>();
+    private final Map<Key, IOException> unreadable = new HashMap<>();
     private final Set<Key> missed = new LinkedHashSet<>();
     private Filters filters = Filters.NONE;
 
@@ -45,6 +48,7 @@ final class AgeingRows<R> implements Rows<R> {
         if (found.isPresent() || !filters.mayHoldAny(hash(key), key.time(type.timeWord()))) {
             return found;
         }
+        requireReadable(key);
         Optional<long[]> row = fetched.get(key);
         if (row == null) {
             missed.add(key);
@@ -172,6 +176,19 @@ final class AgeingRows<R> implements Rows<R> {
     /** Clears the fetched rows. */
     void clearFetched() {
         fetched.clear();
+        unreadable.clear();
+    }
+
+    /** Lets reads of {@code key} throw. */
+    void fail(Key key, IOException cause) {
+        fetched.put(key, Optional.empty());
+        unreadable.put(key, cause);
+    }
+
+    private void requireReadable(Key key) {
+        if (unreadable.containsKey(key)) {
+            throw new UncheckedIOException(unreadable.get(key));
+        }
     }
 
     private Optional<long[]> findArchived(Key key) {
@@ -183,6 +200,7 @@ final class AgeingRows<R> implements Rows<R> {
         if (!named.mayBeInFile(number)) {
             return Optional.empty();
         }
+        requireReadable(key);
         Optional<long[]> row = fetched.get(key);
         Invariant.hold(row != null, "a row left memory between being named and asked for");
         return row;

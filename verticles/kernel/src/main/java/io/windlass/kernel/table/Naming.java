@@ -1,5 +1,6 @@
 package io.windlass.kernel.table;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,5 +41,12 @@ public final class Naming {
     public void clear() {
         begin();
         tables.forEach(AgeingRows::clearFetched);
+    }
+
+    /** Caches a failed lookup: reading the key throws an {@code UncheckedIOException}. */
+    public void fail(PossiblyArchivedKey doubt, IOException cause) {
+        tables.stream()
+                .filter(table -> table.name().equals(doubt.table()))
+                .forEach(table -> table.fail(doubt.key(), cause));
     }
 }

@@ -143,20 +143,6 @@ class JournalTest {
     }
 
     @Test
-    void afterAKillTheLogsAreCompleteWithoutTheJournal() throws IOException {
-        open(2);
-        round(PAYLOAD_BYTES);
-        disk.kill();
-        disk.restart();
-        disk.deleteTree("journal");
-        disk.delete("partitions/money.needs-journal");
-
-        JournalReplay.run(disk);
-
-        assertEquals(List.of(1L, 1L), List.of(recovered(0), recovered(1)));
-    }
-
-    @Test
     void truncatedFramesDoNotComeBack() throws IOException {
         open(3);
         round(PAYLOAD_BYTES);
@@ -253,5 +239,44 @@ class JournalTest {
                 disk.crash();
             }
         });
+    }
+
+    @Test
+    void aFailedJournalRecoversOnceItsLogsHaveClosed() throws IOException {
+        open(2);
+        round(PAYLOAD_BYTES);
+        disk.fail(SimulatedDisk.Operation.SYNC, 1);
+        assertThrows(JournalFailedException.class, () -> round(800));
+        for (SegmentedLog log : logs) {
+            assertThrows(JournalFailedException.class, journal::recover);
+            assertThrows(JournalFailedException.class, () -> log.hasRoom(1));
+            assertThrows(JournalFailedException.class, log::close);
+        }
+
+        journal.recover();
+        disk.crash();
+        disk.restart();
+
+        assertEquals(List.of(), disk.list("journal"));
+        assertTrue(recovered(0) >= 1 && recovered(1) == 1);
+    }
+
+    @Test
+    void aDamagedJournalStopsOnlyItsReplicasUntilTheAdviceIsFollowed() throws IOException {
+        open(2);
+        round(PAYLOAD_BYTES);
+        disk.kill();
+        disk.restart();
+        disk.flip(FILE, 5, 4);
+
+        JournalReplay.salvage(disk, name -> List.of("log-0", "log-1", "log-2"));
+
+        JournalReplay.requireComplete(disk, "log-2");
+        String refusal = assertThrows(DamagedLogException.class, () -> JournalReplay.requireComplete(disk, "log-1"))
+                .getMessage();
+        assertTrue(refusal.contains(FILE) && refusal.endsWith("delete log-1/incomplete."), refusal);
+        disk.delete("log-1/incomplete");
+        JournalReplay.requireComplete(disk, "log-1");
+        assertEquals(1, recovered(1));
     }
 }

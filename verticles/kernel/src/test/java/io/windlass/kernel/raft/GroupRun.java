@@ -221,4 +221,8 @@ final class GroupRun {
         }
         return all;
     }
+
+    SimulatedDisk disk(String name) {
+        return disks.get(name);
+    }
 }

@@ -19,8 +19,8 @@ import java.util.Optional;
 /** Admits HTTP requests: authentication, rate limiting and authorization. Used on event loops. */
 public record HttpGate(Callers callers) {
     private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf("windlass-caller");
-    private static final Problem STARTING =
-            Problem.of(new Unavailable(Unavailable.Reason.STARTING, "the node has not loaded its keys yet"));
+    private static final Problem STARTING = Problem.of(new Unavailable(
+            Unavailable.Reason.STARTING, "the node has not loaded its keys yet: /health/ready says why"));
 
     /**
      * The result of admitting a caller.

@@ -13,6 +13,7 @@ public final class KnownLeader {
     private final Directory directory;
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile Leader leader = NOBODY;
+    private volatile boolean isOutdated;
     private volatile Optional<String> last = Optional.empty();
     private volatile Optional<String> reported = Optional.empty();
 
@@ -46,7 +47,7 @@ public final class KnownLeader {
      */
     public Leader leader() {
         Leader known = leader;
-        return known.isKnown() ? known : new Leader(false, reported.or(this::listed));
+        return known.isKnown() && !isOutdated ? known : new Leader(false, reported.or(this::listed));
     }
 
     private Optional<String> listed() {
@@ -55,7 +56,7 @@ public final class KnownLeader {
 
     /** Whether this node leads. */
     public boolean isHere() {
-        return leader.isHere;
+        return leader.isHere && !isOutdated;
     }
 
     /** Records that this node leads in {@code term}, and announces it. */
@@ -72,12 +73,15 @@ public final class KnownLeader {
 
     /**
      * Records the other node that says it leads, for when no replica here knows better. Any thread.
+     *
+     * @param isNewer whether it leads in a later term than the replica here knows
      */
-    public void reported(Optional<String> node) {
+    public void reported(Optional<String> node, boolean isNewer) {
+        isOutdated = isNewer && node.isPresent();
         if (!reported.equals(node)) {
             reported = node;
             last = node.or(() -> last);
-            if (node.isPresent() && !leader.isKnown()) {
+            if (node.isPresent() && (isNewer || !leader.isKnown())) {
                 wake();
             }
         }
@@ -97,6 +101,7 @@ public final class KnownLeader {
     }
 
     private void set(Leader next) {
+        isOutdated = false;
         if (leader.equals(next)) {
             return;
         }

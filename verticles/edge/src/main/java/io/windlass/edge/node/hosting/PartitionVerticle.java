@@ -46,6 +46,7 @@ public final class PartitionVerticle extends VerticleBase {
     private volatile boolean isLocal;
     private volatile List<String> replicas;
     private volatile Consumer<Partition> onCommit = partition -> {};
+    private volatile Optional<String> failure = Optional.empty();
     private boolean isStopping;
 
     /**
@@ -124,9 +125,32 @@ public final class PartitionVerticle extends VerticleBase {
     /** Lets the replica answer reads, since it has caught up. Any thread. */
     public Future<Void> serve() {
         return onLoop(() -> {
-            local(hasReplica);
+            if (failure.isEmpty() || readable().isPresent()) {
+                failure = Optional.empty();
+                local(hasReplica);
+            }
             return Future.succeededFuture();
         });
+    }
+
+    /** Leaves reads to other replicas, if there are any, until {@link #serve}. Called on the partition's loop. */
+    public void standAside(String reason) {
+        failure = Optional.of(reason);
+        local(!hasPeers());
+    }
+
+    /** The reason why the replica here stands aside. Any thread. */
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    /** The reason why the only replica has stopped. Any thread. */
+    public Optional<String> outage() {
+        return failure.isEmpty() || hasPeers() || leadership.isHere() ? Optional.empty() : failure;
+    }
+
+    private boolean hasPeers() {
+        return replicas.stream().anyMatch(node -> !node.equals(settings.raft().node()));
     }
 
     /** Ends the replica, and completes when its files are closed. Any thread. */

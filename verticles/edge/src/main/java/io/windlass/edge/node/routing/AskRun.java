@@ -47,7 +47,12 @@ final class AskRun<S> {
 
     /** Any thread. */
     void start(Freshness freshness) {
-        if (!partition.read(freshness, here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.behind())))) {
+        if (!partition.read(
+                freshness,
+                here -> here.ifPresentOrElse(
+                        this::run,
+                        () -> refuse(
+                                NodeReplies.outage(partition).map(Reply::of).orElseGet(NodeReplies::behind))))) {
             refuse(NodeReplies.full());
         }
     }

@@ -280,7 +280,9 @@ final class CommandDelivery {
                 isDoubtful
                         ? new Unavailable(
                                 Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id")
-                        : new Unavailable(Reason.NO_LEADER, "no leader answered in time: send the same request again"));
+                        : NodeReplies.outage(partition)
+                                .orElse(new Unavailable(
+                                        Reason.NO_LEADER, "no leader answered in time: send the same request again")));
         end();
     }
 }

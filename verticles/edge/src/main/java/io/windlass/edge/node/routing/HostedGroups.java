@@ -6,12 +6,14 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.partition.Reply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +25,7 @@ final class HostedGroups {
     private static final int WAITING_MAX = 1_000;
 
     private final Vertx vertx;
+    private final List<PartitionVerticle> expected = new CopyOnWriteArrayList<>();
     private final List<Early> waiting = new ArrayList<>();
     private volatile Map<String, HostedGroup> groups = Map.of();
     private volatile Consumer<String> founder = group -> {};
@@ -107,6 +110,10 @@ final class HostedGroups {
         if (groups.containsKey(feature.group())) {
             return false;
         }
+        if (outage(feature).isPresent()) {
+            home.put(refusal);
+            return true;
+        }
         Early early = new Early(feature.group(), home, again, refusal);
         if (!await(early)) {
             return false;
@@ -133,5 +140,22 @@ final class HostedGroups {
         if (waiting.remove(early)) {
             early.home.put(early.refusal);
         }
+    }
+
+    void expect(PartitionVerticle partition) {
+        expected.add(partition);
+    }
+
+    /** The refusal while the group of a feature does not serve. */
+    Reply starting(Feature<?> feature) {
+        return outage(feature).orElseGet(NodeReplies::starting);
+    }
+
+    private Optional<Reply> outage(Feature<?> feature) {
+        return expected.stream()
+                .filter(one -> one.settings().group().equals(feature.group()))
+                .flatMap(one -> NodeReplies.outage(one).stream())
+                .findFirst()
+                .map(Reply::of);
     }
 }

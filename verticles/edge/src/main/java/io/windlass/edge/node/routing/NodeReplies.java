@@ -1,5 +1,6 @@
 package io.windlass.edge.node.routing;
 
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
@@ -9,6 +10,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.events.Position;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Replies that the node generates without a partition. */
 final class NodeReplies {
@@ -76,5 +78,9 @@ final class NodeReplies {
     /** The ids of one request live in several partitions. */
     static Reply across() {
         return Reply.of(Answer.rejected(RoutingRejection.NOT_SUPPORTED_ACROSS_PARTITIONS));
+    }
+
+    static Optional<Unavailable> outage(PartitionVerticle partition) {
+        return partition.outage().map(reason -> new Unavailable(Reason.NO_LEADER, reason));
     }
 }

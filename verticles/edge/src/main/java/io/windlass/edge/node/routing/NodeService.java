@@ -180,7 +180,7 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void call(Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
         if (!open) {
-            onReply.accept(NodeReplies.starting());
+            onReply.accept(groups.starting(feature));
             return;
         }
         if (isFounding(feature, () -> call(feature, verb, request, onReply), onReply)) {
@@ -267,7 +267,7 @@ public final class NodeService implements Service, RunService {
     /** Defers or refuses a request, and returns true, if the node or its group is not ready. */
     private boolean isEarly(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
         if (!open) {
-            callers.home().put(() -> refusal.accept(NodeReplies.starting()));
+            callers.home().put(() -> refusal.accept(groups.starting(feature)));
             return true;
         }
         return isFounding(feature, again, refusal);
@@ -297,7 +297,7 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Consumer<Reply> onReply) {
         if (!open) {
-            onReply.accept(NodeReplies.starting());
+            onReply.accept(groups.starting(feature));
         } else if (!isFounding(feature, () -> ask(feature, inquiry, onReply), onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
             way.attempt(() -> questions.ask(feature, inquiry, Freshness.NEWEST, way));
@@ -329,7 +329,12 @@ public final class NodeService implements Service, RunService {
             callers.home().put(() -> refusal.accept(NodeReplies.tooNew()));
             return true;
         }
-        Runnable late = () -> refusal.accept(NodeReplies.starting());
+        Runnable late = () -> refusal.accept(groups.starting(feature));
         return groups.isFounding(feature, callers.home(), again, late);
+    }
+
+    /** Records a partition that is not hosted yet, so that refusals can name its failure. */
+    public void expect(PartitionVerticle partition) {
+        groups.expect(partition);
     }
 }

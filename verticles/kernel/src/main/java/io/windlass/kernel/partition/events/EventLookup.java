@@ -2,6 +2,7 @@ package io.windlass.kernel.partition.events;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogReader;
@@ -23,8 +24,7 @@ import java.util.function.Function;
  * Reads committed events from the log. It keeps the index on the partition's loop and reads on the
  * history loop, with a reader separate from that of snapshots.
  *
- * <p>A disk error stops the partition, except during a {@link Finding.Trace}, whose reads a client
- * chose. Any other exception fails only the request. A read that needs the object store gives up
+ * <p>A disk error or any other exception fails only the request. A read that needs the object store gives up
  * the loop, and begins again when the bytes have come.
  */
 public final class EventLookup {
@@ -174,7 +174,7 @@ public final class EventLookup {
         read(
                 index -> events.read(index, sequence),
                 found -> receiver.found(found.event(), found.moment(partition)),
-                away -> otherwise.accept(away.or(() -> expired(sequence))),
+                away -> otherwise.accept(expired(sequence).or(() -> away)),
                 problem -> fail(problem, sequence));
     }
 
@@ -187,7 +187,7 @@ public final class EventLookup {
 
     /**
      * Reads the events from the committed {@code sequence} to the end of its frame, however long
-     * the object store is away.
+     * the object store is away or the file is damaged.
      *
      * @param receiver receives at least one event, on the partition's loop
      * @param otherwise called on the partition's loop if the read or the receiver fails
@@ -198,7 +198,7 @@ public final class EventLookup {
                         .events(),
                 receiver,
                 away -> {
-                    if (away.isPresent()) {
+                    if (away.isPresent() && sequence >= oldest()) {
                         waits.pause(() -> readOn(sequence, receiver, otherwise));
                     } else {
                         otherwise.run();
@@ -212,8 +212,7 @@ public final class EventLookup {
      *
      * @param newest the newest event that it may read
      * @param receiver receives the result, on the partition's loop
-     * @param otherwise called on failure, with the refusal if there is one; here a disk error fails
-     *     only the request
+     * @param otherwise called on failure, with the refusal if there is one
      */
     public <S> void trace(
             Hosted<S> hosted,
@@ -229,7 +228,13 @@ public final class EventLookup {
                 },
                 receiver,
                 otherwise,
-                observer::requestFailed);
+                problem -> {
+                    if (problem instanceof DamagedLogException) {
+                        onError.accept(problem);
+                    } else {
+                        observer.requestFailed(problem);
+                    }
+                });
     }
 
     private <T> void read(
@@ -242,8 +247,9 @@ public final class EventLookup {
                 onFailure -> attempt(reading, receiver, failed, onFailure),
                 refusal -> otherwise.accept(Optional.of(refusal)));
         Consumer<Exception> giveUp = problem -> {
-            failed.run();
-            onDiskError.accept(problem);
+            Throwable cause = problem instanceof UncheckedIOException ? problem.getCause() : problem;
+            otherwise.accept(Optional.of(Unavailable.unreadable(cause)));
+            onDiskError.accept(cause);
         };
         attempt.accept(problem -> damagedSegment(problem)
                 .ifPresentOrElse(

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.format.FormatFeature;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Reports a partition's activity to the node that hosts it. Called on the partition's loop. */
@@ -104,4 +105,9 @@ public interface PartitionObserver {
 
     /** The partition has stopped for good. */
     void failed(Throwable cause);
+
+    /** A request was refused since a file cannot be read. The partition serves the others. */
+    default void damaged(IOException cause) {
+        requestFailed(cause);
+    }
 }

@@ -12,6 +12,7 @@ import io.windlass.kernel.table.Ageing;
 import io.windlass.kernel.table.PossiblyArchivedKey;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ public final class Archivist {
     /** Receives the results of archive lookups. */
     public interface Receiver {
         /** Receives each key's row, or empty if it has none, on the partition's loop. */
-        void found(Map<PossiblyArchivedKey, Optional<long[]>> rows);
+        void found(Map<PossiblyArchivedKey, Optional<long[]>> rows, Map<PossiblyArchivedKey, IOException> unreadable);
     }
 
     Archivist(
@@ -131,16 +132,17 @@ public final class Archivist {
         return ageing.files();
     }
 
-    /** Looks keys up in the files. */
+    /** Looks keys up in the files. After an {@code IOException} for {@code onError}, the receiver is still called. */
     public void fetch(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
         Map<String, Integer> files = new HashMap<>();
         doubts.forEach(doubt -> files.put(doubt.table(), ageing.files(doubt.table())));
-        Receiver unlessLate = rows -> {
+        Receiver unlessLate = (rows, unreadable) -> {
+            unreadable.values().forEach(onError);
             // A row may meanwhile have been evicted to a file that was not searched.
             if (files.keySet().stream().anyMatch(table -> ageing.leftFiles(table) > files.get(table))) {
                 fetch(doubts, receiver, onError);
             } else {
-                receiver.found(rows);
+                receiver.found(rows, unreadable);
             }
         };
         world.readerLoop().execute(() -> fetchThere(doubts, unlessLate, onError));
@@ -161,11 +163,16 @@ public final class Archivist {
     private void fetchThere(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
         try {
             Map<PossiblyArchivedKey, Optional<long[]>> rows = new HashMap<>();
+            Map<PossiblyArchivedKey, IOException> unreadable = new LinkedHashMap<>();
             for (PossiblyArchivedKey doubt : doubts) {
-                rows.put(doubt, archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words()));
+                try {
+                    rows.put(doubt, archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words()));
+                } catch (IOException e) {
+                    unreadable.put(doubt, e);
+                }
             }
-            world.partitionLoop().execute(() -> receiver.found(rows));
-        } catch (IOException | RuntimeException e) {
+            world.partitionLoop().execute(() -> receiver.found(rows, unreadable));
+        } catch (RuntimeException e) {
             world.partitionLoop().execute(() -> onError.accept(e));
         }
     }

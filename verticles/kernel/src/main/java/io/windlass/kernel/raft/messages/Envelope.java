@@ -41,7 +41,9 @@ public record Envelope(Kind kind, String sender, String receiver) {
         FETCH(18),
         FETCHED(19),
         /** See {@code Departure}. */
-        REMOVED(20);
+        REMOVED(20),
+        /** See {@code Supply}. */
+        ACKNOWLEDGED(24);
 
         private final int code;
 

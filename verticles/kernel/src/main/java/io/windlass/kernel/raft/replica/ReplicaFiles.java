@@ -20,7 +20,7 @@ public record ReplicaFiles(Disk disk, LogSettings log) {
         return !disk.list(log.directory()).isEmpty();
     }
 
-    /** Deletes a replica that has stopped with a {@code ReplicaRemovedException}. */
+    /** Deletes a replica that has stopped, and that its group can do without. */
     public void delete() throws IOException {
         if (disk.read(marker()).isEmpty()) {
             disk.replace(marker(), new byte[] {1});

@@ -1,6 +1,7 @@
 package io.windlass.kernel.raft.replica;
 
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -29,6 +30,7 @@ public final class ReplicaFormat {
 
     /** Reads the replica's record; empty for a directory that holds none yet. */
     static Optional<ReplicaRecord> saved(ReadableDisk disk, String directory) throws IOException {
+        JournalReplay.requireComplete(disk, directory);
         // The record is created before any other file, so files without it mean damage. It is read
         // last because a node may be creating it concurrently.
         boolean hasFiles = !disk.list(directory).isEmpty();

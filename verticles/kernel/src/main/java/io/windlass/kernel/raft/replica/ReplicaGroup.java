@@ -3,6 +3,7 @@ package io.windlass.kernel.raft.replica;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.log.CommitHint;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -33,8 +34,13 @@ public final class ReplicaGroup {
 
     /** Whether the replica is the copy of another one and has not run since it was made. */
     public static boolean isNewCopy(ReadableDisk disk, String directory) throws IOException {
-        Optional<ReplicaRecord> record = ReplicaRecord.load(disk, directory);
-        return record.isPresent() && record.get().founders().index() == CommitHint.look(disk, directory);
+        try {
+            Optional<ReplicaRecord> record = ReplicaRecord.load(disk, directory)
+                    .filter(own -> own.founders().all().contains(own.member()));
+            return record.isPresent() && record.get().founders().index() == CommitHint.look(disk, directory);
+        } catch (DamagedLogException reportedByTheReplica) {
+            return false;
+        }
     }
 
     /**

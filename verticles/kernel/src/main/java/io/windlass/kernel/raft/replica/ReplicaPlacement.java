@@ -18,6 +18,9 @@ public interface ReplicaPlacement {
     /** Reports the group while this replica leads it, and empty otherwise. On the Raft loop. */
     default void leads(Optional<Lead> lead) {}
 
+    /** Reports every second whether the group can count on this replica. On the Raft loop. */
+    default void serves(boolean isSound) {}
+
     /**
      * The place of a group.
      *

@@ -1,0 +1,77 @@
+package io.windlass.kernel.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.simulation.SimulatedDisk;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One member of three has a disk that is full or slow, or has lost what it acknowledged. */
+class SickMemberTest {
+    private final GroupRun group = new GroupRun(1_000, "n1", "n2", "n3");
+
+    @BeforeEach
+    void begin() {
+        group.startAll();
+        group.commit();
+        group.converge();
+    }
+
+    @Test
+    void aFullLeaderHandsOverAndIsNotHandedTheLeadAgain() {
+        MemberRun full = group.leader();
+        group.disk(full.name()).full(true);
+        for (int i = 0; i < 250 && full.decides(); i++) {
+            full.propose();
+            group.time().pass(5);
+        }
+        assertNotEquals(full, group.leader());
+        assertEquals(List.of(), group.failed());
+
+        group.leader().consensus().handOver(Optional.of(full.name()));
+        group.time().pass(500);
+
+        assertNotEquals(full, group.leader());
+    }
+
+    @Test
+    void aRunOfSlowSyncsStrainsADiskForAWhileAndOneStallDoesNot() {
+        DiskHealth disk = new DiskHealth(group.time());
+        disk.synced(5_000 * VirtualTime.MILLI);
+        disk.synced(VirtualTime.MILLI);
+        for (int i = 0; i < 5; i++) {
+            assertEquals(0, disk.strain());
+            disk.synced(300 * VirtualTime.MILLI);
+        }
+        assertEquals(1, disk.strain());
+        group.time().pass(10_000);
+        assertEquals(0, disk.strain());
+    }
+
+    @Test
+    void aMemberWhoseDiskWasRolledBackStops() throws IOException {
+        String name = group.follower();
+        SimulatedDisk old = group.disk(name);
+        Map<String, byte[]> files = new TreeMap<>();
+        old.paths().forEach(path -> files.put(path, old.content(path).bytes().clone()));
+        group.commit();
+        group.converge();
+        group.kill(name, false);
+        group.wipe(name);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            group.disk(name).replace(file.getKey(), file.getValue());
+        }
+
+        MemberRun stale = group.start(name);
+
+        assertTrue(group.time().until(stale::hasFailed, 2_000));
+        assertTrue(stale.toString().contains("acknowledged entries are missing"), stale::toString);
+    }
+}
