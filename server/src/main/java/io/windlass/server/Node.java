@@ -38,7 +38,6 @@ import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -73,10 +72,9 @@ final class Node {
      * A node that has not started; holds its data directory.
      *
      * @param maker makes the systems that it serves
-     * @param onDiskFailure receives the reason why the node must exit: its disk failed, a file is
-     *     damaged, or its data belongs to another cluster
+     * @param onMistake receives the reason why the node must exit: its data belongs to another cluster
      */
-    Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
+    Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onMistake) {
         this.config = config;
         this.disk = disk;
         this.counts = new GroupCounts(disk);
@@ -98,9 +96,9 @@ final class Node {
                 this::link,
                 HazelcastDirectory.start(config.peers().directory(), registry),
                 engines::sinks);
-        this.partitions = partitions(onDiskFailure);
+        this.partitions = partitions();
         this.data = new DataGuard(
-                vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onDiskFailure);
+                vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onMistake);
         service.whenMissing(new ClusterGroups(partitions, config.groups(), peers));
         peers.ifPresent(this::join);
         live.join(service, features, partitions);
@@ -119,15 +117,10 @@ final class Node {
         return new NodeScrub(
                 disk,
                 config.groups().scrubNanos(),
-                Map.of(
-                        "metrics",
-                        metrics::repair,
-                        "trails",
-                        live::repair,
-                        "groups",
-                        file -> counts.repair(),
-                        "journal",
-                        file -> partitions.renewJournals()));
+                metrics::repair,
+                live::repair,
+                counts,
+                file -> partitions.renewJournals());
     }
 
     private void join(PeerNetwork others) {
@@ -144,7 +137,7 @@ final class Node {
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
-    private NodePartitions partitions(Consumer<String> onDiskFailure) {
+    private NodePartitions partitions() {
         return new NodePartitions(
                 counts,
                 new Replicas(
@@ -154,8 +147,7 @@ final class Node {
                         features,
                         service,
                         registry,
-                        name -> peers.map(others -> others.isReachable(name)).orElse(false),
-                        onDiskFailure),
+                        name -> peers.map(others -> others.isReachable(name)).orElse(false)),
                 peers);
     }
 

@@ -4,7 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.cluster.PeerNetwork;
-import io.windlass.edge.files.PeerFiles;
+import io.windlass.edge.files.RemoteDisk;
 import io.windlass.edge.node.routing.GroupFounder;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.Groups;
@@ -41,7 +41,7 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
         AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
         Promise<Boolean> exists = Promise.promise();
         List<Future<byte[]>> answers = others.stream()
-                .map(node -> PeerFiles.read(peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, FILE_BYTES_MAX)
+                .map(node -> RemoteDisk.peek(peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, FILE_BYTES_MAX)
                         .onSuccess(file -> {
                             boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
                             if (isListed || denialsLeft.decrementAndGet() == 0) {

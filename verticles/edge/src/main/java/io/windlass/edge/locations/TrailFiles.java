@@ -170,7 +170,7 @@ final class TrailFiles implements Closeable {
 
     /** Rebuilds a day's missing index, for example after a crash. */
     private void index(LocalDate day) throws IOException {
-        DayIndex.write(file(day, INDEX), DayFile.recover(file(day, TRAIL)));
+        DayIndex.write(file(day, INDEX), DayScans.recover(file(day, TRAIL)));
     }
 
     /** Drops the damaged records of a file, if it is one of these. */
@@ -187,7 +187,11 @@ final class TrailFiles implements Closeable {
     }
 
     /** The mark of a day that has lost steps, and the range of their times. */
-    record Loss(Path mark, long fromNanos, long toNanos) {}
+    record Loss(Path mark, long fromNanos, long toNanos) {
+        void forget() throws IOException {
+            Files.deleteIfExists(mark);
+        }
+    }
 
     /** One of the losses. Its range begins with the oldest step that is left, since steps may arrive late. */
     Optional<Loss> loss() throws IOException {
@@ -224,7 +228,7 @@ final class TrailFiles implements Closeable {
         Files.createDirectories(directory);
         Files.deleteIfExists(file(now, INDEX));
         lastRecords.clear();
-        lastRecords.putAll(DayFile.recover(file(now, TRAIL)));
+        lastRecords.putAll(DayScans.recover(file(now, TRAIL)));
         DayFile file = DayFile.open(file(now, TRAIL));
         today = now;
         open = Optional.of(file);

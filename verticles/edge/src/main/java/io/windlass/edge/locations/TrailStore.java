@@ -8,7 +8,6 @@ import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -31,6 +29,7 @@ public final class TrailStore implements Trails {
     private static final Logger LOG = LoggerFactory.getLogger(TrailStore.class);
     private static final long WRITE_MILLIS = 1_000;
     private static final long EXPIRE_MILLIS = 3_600_000;
+    private static final long REFETCH_PAUSE_NANOS = 86_400_000_000_000L;
 
     /** The memory of a step in the write queue. */
     private static final int STEP_BYTES = 128;
@@ -121,13 +120,13 @@ public final class TrailStore implements Trails {
 
     private void refetch() throws IOException {
         if (loss.isPresent() && catchUp.hasFetchedAll() && !hasDropped && !hasFailed) {
-            Files.deleteIfExists(loss.get().mark());
+            loss.get().forget();
             refetchAtNanos = 0;
         }
         loss = clock.epochNanos() < refetchAtNanos ? Optional.empty() : files.loss();
         loss.ifPresent(lost -> {
             hasDropped = false;
-            refetchAtNanos = clock.epochNanos() + TimeUnit.DAYS.toNanos(1);
+            refetchAtNanos = clock.epochNanos() + REFETCH_PAUSE_NANOS;
             catchUp.refetch(lost.fromNanos(), lost.toNanos());
         });
     }

@@ -3,7 +3,6 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.events.EventLookup;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.upkeep.Archivist;
@@ -67,11 +66,9 @@ final class Inquiries {
     }
 
     /** The answer for a position without an event, which a client may have supplied. */
-    static Answer unknown(Feature<?> feature, long sequence, Moment newest) {
+    static Answer unknown(String feature, long sequence, Moment newest) {
         return new Malformed(
-                Malformed.UNKNOWN_POSITION,
-                "",
-                "there is no event of " + feature.name() + " at " + newest.position(sequence));
+                Malformed.UNKNOWN_POSITION, "", "there is no event of " + feature + " at " + newest.position(sequence));
     }
 
     /** One question in progress. */
@@ -126,7 +123,10 @@ final class Inquiries {
         private void fetch(List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
             int searched = files;
             files = archivist.files();
-            Archivist.Receiver again = rows -> {
+            Archivist.Receiver again = (rows, unreadable) -> {
+                if (isAnswered) {
+                    return;
+                }
                 goOn();
                 Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
                 if (archivist.files() != searched) {
@@ -141,7 +141,10 @@ final class Inquiries {
         }
 
         private void diskFailed(Throwable cause) {
-            reply(Replies.internalError());
+            reply(
+                    cause instanceof RuntimeException
+                            ? Replies.internalError()
+                            : Reply.of(Unavailable.unreadable(cause)));
             onError.accept(cause);
         }
 
@@ -165,7 +168,7 @@ final class Inquiries {
             long sequence = logged.sequence();
             // Commits continue while a question reads events, so it may see newer sequences.
             if (sequence < 1 || sequence > now.get().sequence()) {
-                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
+                reply(Reply.at(unknown(hosted.feature().name(), sequence, newest), newest));
             } else if (mayWait()) {
                 lookup.read(
                         sequence,
@@ -173,7 +176,7 @@ final class Inquiries {
                             goOn();
                             Optional<Event<S>> event = hosted.typed(found);
                             if (event.isEmpty()) {
-                                reply(Reply.at(unknown(hosted.feature(), sequence, newest), newest));
+                                reply(Reply.at(unknown(hosted.feature().name(), sequence, newest), newest));
                             } else {
                                 S state = hosted.committed();
                                 take(logged.reader().read(state, event.get(), moment), newest);

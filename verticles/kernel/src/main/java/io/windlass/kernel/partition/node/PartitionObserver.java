@@ -2,6 +2,7 @@ package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.format.FormatFeature;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Reports a partition's activity to the node that hosts it. Called on the partition's loop. */

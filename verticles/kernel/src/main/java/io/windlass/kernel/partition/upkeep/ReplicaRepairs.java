@@ -16,7 +16,6 @@ import io.windlass.kernel.scrub.Scrub;
 import io.windlass.kernel.snapshot.SnapshotChecks;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * Carries out the repairs of a replica's scrub.
@@ -28,7 +27,7 @@ record ReplicaRepairs(
         LogSettings log,
         Consensus consensus,
         EventLookup lookup,
-        BiConsumer<FileKind, String> rewrite,
+        Rewrite rewrite,
         PartitionObserver observer)
         implements Scrub.Owner {
 
@@ -68,5 +67,10 @@ record ReplicaRepairs(
         return path.equals(log.path(first))
                 && SealedSegment.list(world.disk(), log, CommitHint.look(world.disk(), log.directory())).stream()
                         .noneMatch(one -> one.first() == first);
+    }
+
+    @FunctionalInterface
+    interface Rewrite {
+        void accept(FileKind kind, String path);
     }
 }
