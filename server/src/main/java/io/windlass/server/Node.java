@@ -38,7 +38,6 @@ import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -118,15 +117,10 @@ final class Node {
         return new NodeScrub(
                 disk,
                 config.groups().scrubNanos(),
-                Map.of(
-                        "metrics",
-                        metrics::repair,
-                        "trails",
-                        live::repair,
-                        "groups",
-                        file -> counts.repair(),
-                        "journal",
-                        file -> partitions.renewJournals()));
+                metrics::repair,
+                live::repair,
+                counts,
+                file -> partitions.renewJournals());
     }
 
     private void join(PeerNetwork others) {

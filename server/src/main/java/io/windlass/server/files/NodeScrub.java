@@ -8,6 +8,7 @@ import io.windlass.edge.disk.FileView;
 import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.Scrub;
+import io.windlass.server.config.GroupCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,10 @@ import java.util.Map;
 public final class NodeScrub implements Scrub.Owner {
     private final FileDisk disk;
     private final FileView files;
+
+    /** The owners of files, by the first word of their paths. */
     private final Map<String, Store> stores;
+
     private final LoopVerticle thread = new LoopVerticle("scrub");
     private final Scrub scrub;
     private volatile int damaged;
@@ -28,11 +32,12 @@ public final class NodeScrub implements Scrub.Owner {
         void repair(Path file) throws IOException;
     }
 
-    /** Prepares a scrub whose {@code stores} are found by the first word of a path. */
-    public NodeScrub(FileDisk disk, long intervalNanos, Map<String, Store> stores) {
+    public NodeScrub(
+            FileDisk disk, long intervalNanos, Store samples, Store locations, GroupCounts counts, Store journals) {
         this.disk = disk;
         this.files = new FileView(disk.root());
-        this.stores = stores;
+        this.stores =
+                Map.of("metrics", samples, "trails", locations, "groups", file -> counts.repair(), "journal", journals);
         this.scrub = new Scrub(files, thread, DataFiles.KINDS, intervalNanos, this);
     }
 

@@ -1,6 +1,9 @@
 package io.windlass.edge.files;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.windlass.base.wire.Source;
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.store.ChunkedFile;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -9,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -122,5 +126,19 @@ public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
             // Not repeated: the node closes idle files itself.
             disk.tryOnce(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0));
         }
+    }
+
+    /** Reads the start of a small file of {@code node} without waiting; fails if that gives no answer. */
+    public static Future<byte[]> peek(PeerCalls calls, String node, String path, int bytesMax) {
+        long handle = ThreadLocalRandom.current().nextLong();
+        Promise<byte[]> content = Promise.promise();
+        calls.call(node, List.of(new FileRequest(FileRequest.READ, path, handle, 0, bytesMax).encode()), answer -> {
+            calls.call(node, List.of(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0).encode()), closed -> {});
+            answer.filter(bytes -> bytes[0] == FileRequest.DONE)
+                    .ifPresentOrElse(
+                            bytes -> content.complete(Arrays.copyOfRange(bytes, 1, bytes.length)),
+                            () -> content.fail("node " + node + " has not sent " + path));
+        });
+        return content.future();
     }
 }

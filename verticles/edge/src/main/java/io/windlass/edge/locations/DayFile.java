@@ -4,25 +4,15 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.edge.disk.FileView;
-import io.windlass.edge.disk.LossMarks;
-import io.windlass.kernel.ports.CopyTarget;
-import io.windlass.kernel.ports.ReadableDisk;
-import io.windlass.kernel.scrub.FileCheck;
 import io.windlass.kernel.scrub.RecordScan;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -52,7 +42,7 @@ final class DayFile implements Closeable {
     /** Bounds the memory of a scan when the count of a record is damaged. */
     private static final int STEPS_MAX = 1 << 20;
 
-    private static final RecordScan.Layout LAYOUT =
+    static final RecordScan.Layout LAYOUT =
             new RecordScan.Layout(HEADER_BYTES, HEAD_BYTES, CRC_BYTES, STEP_BYTES, STEPS_MAX, 0, CRC_BYTES);
 
     private final FileChannel channel;
@@ -63,7 +53,7 @@ final class DayFile implements Closeable {
     }
 
     /** A record: its subject, the offset of the subject's previous record, and its steps. */
-    private record Entry(Id128 thing, long previous, Source steps) {}
+    record Entry(Id128 thing, long previous, Source steps) {}
 
     /** Opens or creates a file for reading and writing. */
     static DayFile open(Path file) throws IOException {
@@ -78,60 +68,11 @@ final class DayFile implements Closeable {
         return day;
     }
 
-    private static Sink header() {
+    static Sink header() {
         return new Sink(HEADER_BYTES).u32(MAGIC).u32(VERSION);
     }
 
-    /** Checks the records. The header says nothing that a reader needs. */
-    static FileCheck check(ReadableDisk disk, String path) throws IOException {
-        return RecordScan.check(disk, path, LAYOUT, (record, at) -> {});
-    }
-
-    /** Copies a file that another process may append to, up to its last complete record. */
-    static void copy(ReadableDisk disk, String path, CopyTarget target) throws IOException {
-        Sink waiting = header();
-        RecordScan.check(disk, path, LAYOUT, (record, at) -> {
-                    if (waiting.length() >= FileCheck.STEP_BYTES) {
-                        target.append(path, ByteBuffer.wrap(waiting.toBytes()));
-                        waiting.clear();
-                    }
-                    waiting.raw(record.array(), record.arrayOffset(), record.arrayOffset() + record.limit());
-                })
-                .finish();
-        target.append(path, ByteBuffer.wrap(waiting.toBytes()));
-    }
-
-    /** Cuts off a torn end, drops damaged records, and returns the offset of each subject's last record. */
-    static Map<Id128, Long> recover(Path file) throws IOException {
-        Map<Id128, Long> last = new HashMap<>();
-        try (DayFile day = open(file)) {
-            RecordScan scan = new RecordScan(FileView.open(file), LAYOUT)
-                    .readAll((record, at) -> last.put(decode(record).thing(), at));
-            if (!scan.isDamaged()) {
-                day.channel.truncate(scan.end());
-                return last;
-            }
-        }
-        LossMarks.add(file);
-        last.clear();
-        Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        Files.deleteIfExists(draft);
-        try (DayFile sound = open(draft)) {
-            new RecordScan(FileView.open(file), LAYOUT).readAll((record, at) -> {
-                Entry entry = decode(record);
-                List<Trails.Location> steps = new ArrayList<>();
-                while (entry.steps().remaining() > 0) {
-                    steps.add(step(entry.steps()));
-                }
-                last.put(entry.thing(), sound.add(entry.thing(), last.getOrDefault(entry.thing(), NONE), steps));
-            });
-            sound.channel.force(false);
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        return last;
-    }
-
-    private static Entry decode(ByteBuffer record) {
+    static Entry decode(ByteBuffer record) {
         byte[] bytes = new byte[record.limit() - CRC_BYTES - Integer.BYTES];
         record.get(CRC_BYTES + Integer.BYTES, bytes);
         Source source = new Source(bytes);
@@ -214,7 +155,7 @@ final class DayFile implements Closeable {
         channel.close();
     }
 
-    private static Trails.Location step(Source source) {
+    static Trails.Location step(Source source) {
         return new Trails.Location(source.u64(), source.u64(), source.u16());
     }
 
@@ -259,5 +200,14 @@ final class DayFile implements Closeable {
             }
         }
         return bytes.array();
+    }
+
+    void truncate(long bytes) throws IOException {
+        channel.truncate(bytes);
+        end = bytes;
+    }
+
+    void sync() throws IOException {
+        channel.force(false);
     }
 }

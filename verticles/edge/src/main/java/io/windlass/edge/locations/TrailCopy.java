@@ -15,7 +15,7 @@ public final class TrailCopy {
 
     /** The kinds of the files of location histories. */
     public static final List<FileKind> KINDS = List.of(
-            new FileKind("locations", "trails/([0-9]+/)?[0-9-]+[.]trail", DayFile::check, Repair.SALVAGE),
+            new FileKind("locations", "trails/([0-9]+/)?[0-9-]+[.]trail", DayScans::check, Repair.SALVAGE),
             new FileKind("location index", "trails/([0-9]+/)?[0-9-]+[.]index", DayIndex::check, Repair.DELETE));
 
     private TrailCopy() {}
@@ -34,11 +34,11 @@ public final class TrailCopy {
             String path = directory + "/" + day;
             if (day.endsWith(TrailFiles.TRAIL)) {
                 try {
-                    DayFile.copy(disk, path, target);
+                    DayScans.copy(disk, path, target);
                 } catch (CorruptFileException erasedMeanwhile) {
                     // A record that is being rewritten has a wrong checksum for a moment.
                     target.discard(path);
-                    DayFile.copy(disk, path, target);
+                    DayScans.copy(disk, path, target);
                 }
             }
         }

@@ -112,14 +112,14 @@ class TrailCopyTest {
             Files.write(day, flipped);
             assertThrows(
                     CorruptFileException.class,
-                    () -> DayFile.copy(new FileView(place), "1970-01-02.trail", CopyTarget.NONE));
+                    () -> DayScans.copy(new FileView(place), "1970-01-02.trail", CopyTarget.NONE));
             try (TrailFiles files = new TrailFiles(place, 30)) {
                 add(files, BEN, DAY + 9);
                 assertEquals(2, times(files).size());
             }
             Files.delete(mark);
             Files.write(day, Arrays.copyOf(sound, at));
-            DayFile.recover(day);
+            DayScans.recover(day);
             assertTrue(Files.notExists(mark), "cut at " + at);
         }
     }

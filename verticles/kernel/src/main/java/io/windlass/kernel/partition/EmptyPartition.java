@@ -42,7 +42,7 @@ public final class EmptyPartition<S> {
             finding = traced.trace().read(new NoEvents<>(start)).apply(state);
         }
         return finding instanceof Finding.Logged<S> logged
-                ? new Finding.Found<>(Inquiries.unknown(feature, logged.sequence(), start))
+                ? new Finding.Found<>(Inquiries.unknown(feature.name(), logged.sequence(), start))
                 : finding;
     }
 

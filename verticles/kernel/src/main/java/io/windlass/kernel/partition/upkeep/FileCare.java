@@ -13,13 +13,11 @@ import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.ports.StoredFileException;
-import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.Scrub;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +58,7 @@ final class FileCare {
     }
 
     /** Lets rounds begin: the partition has recovered. */
-    void begin(EventLookup recovered, BiConsumer<FileKind, String> rewrite) {
+    void begin(EventLookup recovered, ReplicaRepairs.Rewrite rewrite) {
         lookup = recovered;
         scrub = new Scrub(
                 world.disk(),

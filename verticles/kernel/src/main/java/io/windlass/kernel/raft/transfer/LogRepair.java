@@ -1,7 +1,6 @@
 package io.windlass.kernel.raft.transfer;
 
 import io.windlass.kernel.log.DamagedLogException;
-import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.KeptRefill;
 import io.windlass.kernel.log.LogSettings;
@@ -14,9 +13,7 @@ import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.raft.replica.DiskStep;
 import io.windlass.kernel.raft.replica.OpenFiles;
 import io.windlass.kernel.raft.replica.RaftSettings;
-import io.windlass.kernel.snapshot.Loaded;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -178,20 +175,6 @@ final class LogRepair {
         onDone.accept(isRepaired);
     }
 
-    /** The segments up to a snapshot, in the form of kept files. */
-    private static List<KeptFiles.Entry> segments(Loaded snapshot) {
-        List<KeptFiles.Entry> segments = new ArrayList<>();
-        List<History.Begin> begins = snapshot.segments();
-        for (int i = 0; i < begins.size(); i++) {
-            long end = i + 1 < begins.size()
-                    ? begins.get(i + 1).firstSequence()
-                    : snapshot.from().sequence() + 1;
-            segments.add(
-                    new KeptFiles.Entry(begins.get(i).segment(), begins.get(i).firstSequence(), end, 0, 0));
-        }
-        return segments;
-    }
-
     /** The copy of a kept file, which begins again with each node. */
     private final class Refill {
         private final Disk disk;
@@ -209,16 +192,9 @@ final class LogRepair {
             fetch(Donor.offerRequest(), this::begin, data -> offered(StateOffer.decode(data)));
         }
 
-        /** The other node has dropped the events before its snapshot that none of its files has. */
         private void offered(StateOffer offer) throws IOException {
-            Loaded snapshot = Loaded.decode(offer.manifest());
             KeptFiles kept = offer.catalog().length == 0 ? KeptFiles.NONE : KeptFiles.decode(log, offer.catalog());
-            List<KeptFiles.Entry> sources = new ArrayList<>(kept.files());
-            sources.addAll(segments(snapshot));
-            sources.removeIf(one -> one.end() <= file.first() || one.first() >= file.end());
-            if (sources.isEmpty() || snapshot.from().sequence() + 1 < file.end()) {
-                throw new IOException("it lacks these events");
-            }
+            List<KeptFiles.Entry> sources = offer.sourcesOf(file, kept);
             DiskDraft draft = open.add(disk.draft(path, DRAFT_BYTES));
             copy(kept, new KeptRefill(log.partition(), file, sources, draft::append), draft);
         }

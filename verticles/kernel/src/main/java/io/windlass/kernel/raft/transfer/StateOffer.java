@@ -2,11 +2,13 @@ package io.windlass.kernel.raft.transfer;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.raft.replica.ReplicaRecord;
+import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.SnapshotListing;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -107,5 +109,31 @@ public record StateOffer(
             }
         }
         return new StateOffer(index, term, record, manifestName, manifest, catalog, items);
+    }
+
+    /** The segments up to a snapshot, in the form of kept files. */
+    private static List<KeptFiles.Entry> asKeptFiles(Loaded snapshot) {
+        List<KeptFiles.Entry> segments = new ArrayList<>();
+        List<History.Begin> begins = snapshot.segments();
+        for (int i = 0; i < begins.size(); i++) {
+            long end = i + 1 < begins.size()
+                    ? begins.get(i + 1).firstSequence()
+                    : snapshot.from().sequence() + 1;
+            segments.add(
+                    new KeptFiles.Entry(begins.get(i).segment(), begins.get(i).firstSequence(), end, 0, 0));
+        }
+        return segments;
+    }
+
+    /** The files that overlap {@code file}. The donor has dropped the earlier events that none of them has. */
+    List<KeptFiles.Entry> sourcesOf(KeptFiles.Entry file, KeptFiles kept) throws IOException {
+        Loaded snapshot = Loaded.decode(manifest());
+        List<KeptFiles.Entry> sources = new ArrayList<>(kept.files());
+        sources.addAll(asKeptFiles(snapshot));
+        sources.removeIf(one -> one.end() <= file.first() || one.first() >= file.end());
+        if (sources.isEmpty() || snapshot.from().sequence() + 1 < file.end()) {
+            throw new IOException("it lacks these events");
+        }
+        return sources;
     }
 }
