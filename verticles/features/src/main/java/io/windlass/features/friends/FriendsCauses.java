@@ -1,6 +1,7 @@
 package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Friendship;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;
@@ -18,7 +19,7 @@ interface FriendsCauses extends Feature<Friends> {
                 return ofCopy(group, copied.cause().copy());
             }
             return event instanceof FriendshipConfirmed confirmed
-                    ? ofConfirmation(group, confirmed.cause(), group.get(log).rows())
+                    ? ofConfirmation(group, confirmed.cause())
                     : IntStream.empty();
         };
     }
@@ -29,17 +30,16 @@ interface FriendsCauses extends Feature<Friends> {
     }
 
     /** The copy of a friendship that has ended may be forgotten already. */
-    private static IntStream ofConfirmation(List<Causes.Log<Friends>> group, ConfirmFriendship confirm, Friends own) {
+    private static IntStream ofConfirmation(List<Causes.Log<Friends>> group, ConfirmFriendship confirm) {
         int other = confirm.pair().toSecond().partition(group.size()).orElseThrow();
-        boolean hasEnded = own.friendship(confirm.pair())
-                .filter(row -> row.state().isFriendship())
-                .isEmpty();
+        boolean mayBeForgotten =
+                group.get(other).newest().timeNanos() >= confirm.decidedNanos() + Friendship.KEPT_NANOS;
         return Causes.unless(
                 group.get(other)
                         .rows()
                         .friendship(confirm.pair())
                         .map(copy -> copy.decidedNanos() >= confirm.decidedNanos())
-                        .orElse(hasEnded),
+                        .orElse(mayBeForgotten),
                 other);
     }
 }

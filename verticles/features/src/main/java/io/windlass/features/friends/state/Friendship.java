@@ -45,7 +45,7 @@ public record Friendship(
     private static final StoredCodes<State> STATES = StoredCodes.of(State.class);
 
     /** The lifetime of a tombstone, which must outlast any copy in flight. */
-    private static final long KEPT_NANOS = Duration.ofMinutes(1).toNanos();
+    public static final long KEPT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final int BYTE = 0xFF;
 
