@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
 
 /**
- * A group with skewed clocks is copied under load, works on, and is restored while its clients survive. An even seed
- * copies as a backup of a running cluster does; an odd one copies replicas that lag, as a stopped node has them.
+ * A group with skewed clocks is copied under load, works on, and is restored while its clients survive. Most seeds
+ * copy as a backup of a running cluster does; the others copy replicas that lag, as a stopped node has them.
  */
 class RestoreSimulationTest {
     private static final int USERS = 12;
@@ -134,6 +135,11 @@ class RestoreSimulationTest {
         }
     }
 
+    @Test
+    void aCommitWithoutItsMarkersIsNotTakenForACircleOfWaits() throws IOException {
+        aTransactionIsWholeOrAbsentAndNoSessionComesTwice(-173957798944252549L);
+    }
+
     private SimulatedDisk begin(long seed) {
         random = new Random(seed);
         SimulatedDisk disk = new SimulatedDisk(random::nextLong);
@@ -166,7 +172,7 @@ class RestoreSimulationTest {
     }
 
     private void restore(long seed, SimulatedDisk disk) throws IOException {
-        SimulatedDisk restored = SimulatedBackup.of(group, disk, random, seed % 2 == 1);
+        SimulatedDisk restored = SimulatedBackup.of(group, disk, random, seed % 2 > 0);
         group.pass(600);
         incarnation = 1 << 28;
         group.start(restored, 50);

@@ -37,6 +37,9 @@ public final class CausalCut {
     /** The latest time of a cause of the frame that is being checked. */
     private long horizonNanos;
 
+    /** Whether a cause of that frame may lie beyond the end of a log. */
+    private boolean isUnproven;
+
     private CausalCut(long fromNanos) {
         this.fromNanos = fromNanos;
     }
@@ -93,7 +96,7 @@ public final class CausalCut {
         // Causes form no circle, so logs that wait only for each other have mistaken a late duplicate for one.
         for (int round = 0; round < cursors.size(); round++) {
             List<Cursor> before = List.copyOf(open);
-            open.removeIf(cursor -> !before.containsAll(awaited(cursor)));
+            open.removeIf(cursor -> !before.containsAll(awaited(cursor)) || isUnproven);
         }
         return open.stream().findFirst();
     }
@@ -103,6 +106,7 @@ public final class CausalCut {
             return List.of();
         }
         horizonNanos = cursor.timeNanos() + SKEW_NANOS;
+        isUnproven = false;
         int log = cursors.indexOf(cursor);
         return checks.stream()
                 .flatMapToInt(check -> check.missing(cursor, log))
@@ -192,6 +196,7 @@ public final class CausalCut {
                     }
                 }
             }
+            isUnproven = true;
             return false;
         }
     }
