@@ -17,6 +17,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 class PinningTest {
+    /** A process has one: a second would release the threads of the first. */
+    private static final Pinning PINNING = Pinning.on();
+
     @Test
     void listOfProcessorsIsReadAsTheKernelWritesIt() {
         assertEquals(List.of(0, 1, 2, 3, 8), Pinning.numbers("0-3,8"));
@@ -34,7 +37,7 @@ class PinningTest {
         CompletableFuture<String> allowed = new CompletableFuture<>();
         CompletableFuture<Optional<Integer>> bound = new CompletableFuture<>();
         new Thread(() -> {
-                    bound.complete(Pinning.on().bind());
+                    bound.complete(PINNING.bind());
                     allowed.complete(allowedHere());
                 })
                 .start();
@@ -48,9 +51,9 @@ class PinningTest {
         String all = allowedHere();
         ExecutorService loop = Executors.newSingleThreadExecutor();
         ExecutorService worker = Executors.newSingleThreadExecutor();
-        Pinning pinning = Pinning.on();
+
         int processor =
-                CompletableFuture.supplyAsync(pinning::bind, loop).join().orElseThrow();
+                CompletableFuture.supplyAsync(PINNING::bind, loop).join().orElseThrow();
 
         CompletableFuture.runAsync(() -> worker.execute(() -> {}), loop).join();
 
@@ -60,7 +63,7 @@ class PinningTest {
                 all::equals);
         assertEquals(
                 Optional.of(processor),
-                CompletableFuture.supplyAsync(pinning::bind, loop).join());
+                CompletableFuture.supplyAsync(PINNING::bind, loop).join());
         assertEquals(
                 Integer.toString(processor),
                 CompletableFuture.supplyAsync(PinningTest::allowedHere, loop).join());
