@@ -108,19 +108,17 @@ class PartitionRestartTest {
 
     @Test
     void aGroupThatCannotBeFoundedIsTriedAgain() throws IOException {
-        Path groups = directory.resolve("groups");
+
         try (FusedNode node = new FusedNode(directory)) {
             Client http = node.client();
             fund(http);
             // given a file that cannot be written
-            Path aside = Files.move(groups, directory.resolve("aside"));
-            Files.createDirectory(groups);
+            Path obstacle = Files.createDirectories(directory.resolve("groups~new/obstacle"));
             CompletableFuture<Got> opened = http.startPost(BOARDS, "{\"id\":\"chess\"}");
             Await.until(() -> http.get("/v1/info").at("/groups/1/name").equals("live"));
             transfer(http, "t-1").expect(200);
             // when it can be written again
-            Files.delete(groups);
-            Files.move(aside, groups);
+            Files.delete(obstacle);
             opened.join().expect(201);
         }
     }

@@ -95,6 +95,7 @@ class PeerConfigTest {
                     NameCheck.NEWCOMERS,
                     NodeConfig.of(settings, counts).peers().tls().orElseThrow().names());
 
+            Files.delete(data.resolve(GroupCounts.COPY));
             Files.writeString(data.resolve(GroupCounts.FILE), "money=1\n");
             assertEquals(
                     NameCheck.WARN,

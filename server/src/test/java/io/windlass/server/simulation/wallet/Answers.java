@@ -54,7 +54,12 @@ public final class Answers {
 
     /** The leader has seen all that had committed anywhere when the command was sent. */
     public void isNew(Call call, Reply reply, long known) {
-        boolean isNew = reply.positions().stream().allMatch(position -> position.sequence() >= known);
+        // A plan that ends early has the positions of other partitions, whose sequences are unrelated to this one.
+        boolean isNew = reply.positions().stream()
+                .filter(position -> known == 0
+                        || !(reply.answer() instanceof Unavailable)
+                        || position.partition() == Names.home(call, ledgers.size()) + 1)
+                .allMatch(position -> position.sequence() >= known);
         Violation.unless(
                 isNew || reply.answer().equals(SharedTable.STALE) || isOfFirst(reply) || !call.isCommand(),
                 () -> "an old answer: " + call + " got " + reply + " behind " + known);

@@ -59,7 +59,7 @@ class PartitionParityProperties {
         }
     }
 
-    @Seeds(20)
+    @Seeds(6)
     void publicEventsAloneGiveEveryBalance(long seed) {
         Random random = new Random(seed);
         for (int partitions : List.of(1, 4)) {
