@@ -16,7 +16,7 @@ public record Told(int index, int code, int flags, Place position, long timeNano
     private static final int REPLAYED = 1;
     private static final int PENDING = 2;
     private static final int BALANCES = 4 | 8;
-    private static final Set<Integer> UNAVAILABLE = Set.of(16, 17, 18, 19, 20, 21, 27, 29);
+    private static final Set<Integer> UNAVAILABLE = Set.of(16, 17, 18, 19, 20, 21, 26, 27, 29);
 
     /** A position in the log; zeros if nothing was logged. */
     public record Place(int partition, long sequence) {
