@@ -4,6 +4,7 @@ import static io.windlass.features.wallet.PartitionedWallet.has;
 import static io.windlass.features.wallet.PartitionedWallet.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.holds.HoldRemark;
@@ -48,6 +49,19 @@ class MarketplaceTest {
         Map<String, Object> fee = leg(FEES, "op", "capture", "hold_id", "h", "percent", "10");
         Map<String, Object> price = leg(SELLER, "op", "capture", "hold_id", "h", "rest", true, "description", "price");
         List.of(fee, price).forEach(leg -> leg.remove("currency"));
+        has(
+                ended(() -> wallet.call(
+                        "POST /v1/transfers/group",
+                        Map.of(
+                                "transaction_id",
+                                "yen",
+                                "amount",
+                                "5",
+                                "currency",
+                                "JPY",
+                                "legs",
+                                List.of(fee, price)))),
+                "currency-mismatch");
         has(split("g", "5.00", fee, price), "SUCCEEDED");
         posted("5.00", "14.50", "10.50");
         has(wallet.read(SELLER, "/statement"), "'description':'price'");
@@ -64,6 +78,7 @@ class MarketplaceTest {
         has(sweep("s", SELLER, FEES), "'amount':'9.00'");
         has(sweep("empty", SELLER, FEES), "insufficient-funds");
         has(wallet.transfer("s", SELLER, FEES, "9.00"), "idempotency-mismatch");
+        has(wallet.call("GET /v1/transfers", Map.of("reference", "payout")), "'amount':'9.00'");
         posted("10.00", "3.00", "19.00");
     }
 
@@ -170,6 +185,19 @@ class MarketplaceTest {
     }
 
     @Test
+    void aLegNeverTakesTheIndexOfAnotherThatMovesMoney() {
+        wallet = new PartitionedWallet(1).funded();
+        Object free = leg("bank", "percent", "0");
+        Object price = leg(SELLER, "rest", true);
+        Object postage = leg(FEES, "amount", "1.00");
+        has(
+                assertThrows(AssertionError.class, () -> split("g", "5.00", free, price, postage))
+                        .getMessage(),
+                "the share of leg 0 is nothing");
+        has(split("g", "5.00", price, postage, free), "SUCCEEDED");
+    }
+
+    @Test
     void aStripeWhoseClockLagsAddsNothingToLaterPages() {
         wallet = new PartitionedWallet().funded();
         wallet.at(1).pass(Duration.ofHours(1).toNanos());
@@ -221,7 +249,9 @@ class MarketplaceTest {
     private String sweep(String id, String from, String to) {
         return ended(() -> wallet.call(
                 "POST /v1/transfers/sweep",
-                Map.of("transaction_id", id, "from_account", from, "to_account", to, "currency", "USD")));
+                Map.of("transaction_id", id, "from_account", from, "to_account", to, "currency", "USD"),
+                "reference",
+                "payout"));
     }
 
     private String reverse(String id, Object... more) {

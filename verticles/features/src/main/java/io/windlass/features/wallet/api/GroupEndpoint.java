@@ -69,7 +69,7 @@ final class GroupEndpoint {
                     LEGS.name(),
                     "the descriptions and metadata of all legs hold at most 8 KiB");
         }
-        return bytes > 0 && !request.writes(Remark.FORMAT)
+        return (bytes > 0 || request.find(Split.TOTAL).isPresent()) && !request.writes(Remark.FORMAT)
                 ? WalletEndpoints.tooNew(request)
                 : Split.of(request, request.get(LEGS)).then(legs -> intent(request, legs));
     }
@@ -142,7 +142,9 @@ final class GroupEndpoint {
             return Read.bad(Amounts.UNKNOWN_CURRENCY, LEGS.name(), code + " is not a known currency");
         }
         return Amounts.positive(LEGS.name(), amount, currency.get())
-                .then(units -> Read.good(leg.with(units, currency.get().number())));
+                .then(units -> Read.good(leg.with(
+                        leg.op() == HoldLeg.Op.CAPTURE ? 0 : units,
+                        currency.get().number())));
     }
 
     private static HoldLeg.Terms terms(LegsType.Wanted wanted) {

@@ -53,9 +53,10 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             return (Boolean) values.getOrDefault(Split.REST.name(), false);
         }
 
-        Wanted withAmount(String amount) {
+        Wanted withAmount(String amount, String currency) {
             Map<String, Object> all = new TreeMap<>(values);
             all.put(WalletFields.AMOUNT.name(), amount);
+            all.put(WalletFields.CURRENCY.name(), currency);
             return new Wanted(op, all);
         }
 

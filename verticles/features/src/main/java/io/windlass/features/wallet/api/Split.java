@@ -102,11 +102,14 @@ final class Split {
         for (int i = 0; i < units.length; i++) {
             Wanted leg = legs.get(i);
             if (units[i] > 0) {
-                divided.add(leg.withAmount(money.format(units[i])));
+                divided.add(leg.withAmount(money.format(units[i]), money.code()));
             } else if (!counts(leg.op())) {
                 divided.add(leg);
             } else if (leg.isFinal()) {
                 return invalid("legs", "the share of a final capture is nothing: end the group with a larger one");
+            } else if (i + 2 < units.length && Arrays.stream(units).skip(i).anyMatch(share -> share > 0)) {
+                // A reversal that names one of the later legs would take the money of another.
+                return invalid("legs", "the share of leg " + i + " is nothing: put it last, or leave it out");
             }
         }
         return Read.good(divided);

@@ -39,7 +39,8 @@ final class SweepEndpoint {
                     WalletFields.CURRENCY,
                     ID,
                     WalletFields.DESCRIPTION,
-                    WalletFields.METADATA),
+                    WalletFields.METADATA,
+                    WalletFields.REFERENCE),
             Optional.of(ID),
             new Verb.Submit<>(
                     WalletResults.extended(
@@ -65,7 +66,7 @@ final class SweepEndpoint {
                         request.get(TO),
                         0,
                         currency.get().number())
-                .with(Note.of(request).marked(Note.SWEEP));
+                .with(Note.of(request).referenced(request).marked(Note.SWEEP));
         if (sweep.from().equals(sweep.to())) {
             return Read.bad(Transfer.SAME_ACCOUNT, TO.name(), "from_account and to_account are the same");
         }

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param from the payer
  * @param to the receiver; without an account if the request names none
  * @param amount minor units; 0 for a void, and for a capture until its hold has been read
- * @param currency number of the currency; 0 if the amount is
+ * @param currency number of the currency; 0 if the amount is, unless a capture is a share of its group
  * @param terms the fields that concern the hold
  * @param note that of the group, on its first leg and on the first leg of each part
  * @param funding present if a later leg spends the money in another partition

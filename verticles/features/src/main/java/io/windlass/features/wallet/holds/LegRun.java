@@ -192,6 +192,9 @@ final class LegRun {
             return deny(WalletRejection.HOLD_FOR_ANOTHER_ACCOUNT);
         }
         int currency = hold.terms().currency();
+        if (isChecked && leg.currency() != 0 && leg.currency() != currency) {
+            return deny(WalletRejection.CURRENCY_MISMATCH);
+        }
         Read<Long> units = leg.terms().part().isEmpty()
                 ? Read.good(hold.remaining())
                 : Amounts.positive("amount", leg.terms().part(), state.currency(currency));
