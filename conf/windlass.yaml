@@ -80,6 +80,7 @@ wallet:
   topic: ""         # the Kafka topic for the events of accounts; empty: disabled
   events:
     topic: ""       # the Kafka topic for business events, such as transfer.succeeded; empty: disabled
+    systems: wallet # all: that topic also gets the events of the other systems, and announcements
 
 psp: sandbox        # the payment provider: sandbox, where test cards pay; stripe; or none
 

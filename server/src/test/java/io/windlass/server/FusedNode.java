@@ -99,6 +99,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.kafka(),
                 plan.ledger(),
                 plan.businessEvents(),
+                plan.exportsAllSystems(),
                 plan.redis(),
                 plan.loops(),
                 plan.groups(),

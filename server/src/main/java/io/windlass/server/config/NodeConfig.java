@@ -31,6 +31,7 @@ import java.util.function.IntSupplier;
  * @param kafka where events go, if they do
  * @param ledger where those of the wallet go, if they do
  * @param businessEvents where its business events go, if they do
+ * @param exportsAllSystems whether those of the other systems go there too
  * @param redis where scores are mirrored, if they are
  * @param loops its event loops
  * @param groups its groups of partitions
@@ -54,6 +55,7 @@ public record NodeConfig(
         Optional<KafkaSettings> kafka,
         Optional<KafkaSettings> ledger,
         Optional<KafkaSettings> businessEvents,
+        boolean exportsAllSystems,
         Optional<RedisSettings> redis,
         EventLoops loops,
         Groups groups,
@@ -99,6 +101,8 @@ public record NodeConfig(
                 EnginesConfig.kafka(settings),
                 EnginesConfig.ledger(settings),
                 EnginesConfig.topic(settings, Setting.WALLET_EVENTS_TOPIC),
+                settings.matching(Setting.WALLET_EVENTS_SYSTEMS, "wallet|all", "wallet or all")
+                        .equals("all"),
                 EnginesConfig.redis(settings).filter(server -> systems.uses(GroupKind.LIVE)),
                 EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors())
                         .pinned(settings),

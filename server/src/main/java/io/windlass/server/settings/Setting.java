@@ -40,6 +40,7 @@ public enum Setting {
     KAFKA_TOPIC("windlass-events"),
     WALLET_TOPIC(""),
     WALLET_EVENTS_TOPIC(""),
+    WALLET_EVENTS_SYSTEMS("wallet"),
     REDIS_SERVER("", Kind.SECRET),
     REDIS_PREFIX("leaderboard:"),
     FRIENDS_BACKEND("embedded"),

@@ -44,7 +44,12 @@ public final class Engines {
         this.partitions = config.groups().of(GroupKind.LIVE).partitions();
         this.kafka = config.kafka().map(settings -> KafkaSink.start(vertx, settings));
         this.ledger = config.ledger().map(settings -> KafkaSink.start(vertx, settings));
-        this.business = config.businessEvents().map(settings -> KafkaSink.start(vertx, settings, true));
+        this.business = config.businessEvents()
+                .map(settings -> KafkaSink.start(
+                        vertx,
+                        settings,
+                        true,
+                        type -> config.exportsAllSystems() || WalletFeature.BUSINESS_EVENTS.contains(type)));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
         this.mirror = redis.map(RedisSink::new);

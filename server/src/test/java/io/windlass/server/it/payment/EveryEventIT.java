@@ -77,8 +77,29 @@ class EveryEventIT {
         }
     }
 
+    @Test
+    void theTopicHasOnlyTheWalletByDefault(@TempDir Path directory) throws Exception {
+        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
+                RunningServer server = Launch.on(directory.resolve("node"))
+                        .with("kafka.servers=" + kafka.servers())
+                        .with("wallet.events.topic=facts")
+                        .startReady()) {
+            EventCauses node = new EventCauses(server.client());
+            node.send("POST", "/v1/webhooks/announcements", "{'message_id':'m','event':'account.upgraded','data':{}}");
+            node.send("PUT", "/v1/accounts/account", "{'currency':'USD'}");
+            assertEquals(
+                    "account.opened",
+                    JSON.readTree(kafka.read("facts", 1).get(0).value())
+                            .get("type")
+                            .asText());
+        }
+    }
+
     private static Launch launch(Path directory, Kafka kafka) {
-        return Launch.on(directory).with("kafka.servers=" + kafka.servers()).with("wallet.events.topic=facts");
+        return Launch.on(directory)
+                .with("kafka.servers=" + kafka.servers())
+                .with("wallet.events.topic=facts")
+                .with("wallet.events.systems=all");
     }
 
     private List<String> missing() {

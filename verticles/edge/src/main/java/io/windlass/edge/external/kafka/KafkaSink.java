@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -37,6 +38,7 @@ public final class KafkaSink implements EventSink {
     private final WorkerExecutor worker;
     private final KafkaSettings settings;
     private final boolean isBusiness;
+    private final Predicate<String> types;
 
     /** The current producer, or null. */
     private final AtomicReference<Producer<String, String>> producer = new AtomicReference<>();
@@ -45,8 +47,9 @@ public final class KafkaSink implements EventSink {
             new EngineStatus("Kafka is unreachable; events are sent when it recovers", "Kafka is reachable again");
     private volatile boolean isStopped;
 
-    private KafkaSink(Vertx vertx, KafkaSettings settings, boolean isBusiness) {
+    private KafkaSink(Vertx vertx, KafkaSettings settings, boolean isBusiness, Predicate<String> types) {
         this.isBusiness = isBusiness;
+        this.types = types;
         this.vertx = vertx;
         this.worker = vertx.createSharedWorkerExecutor("kafka-" + settings.topic(), 1);
         this.settings = settings;
@@ -54,12 +57,12 @@ public final class KafkaSink implements EventSink {
 
     /** Begins to connect. */
     public static KafkaSink start(Vertx vertx, KafkaSettings settings) {
-        return start(vertx, settings, false);
+        return start(vertx, settings, false, type -> true);
     }
 
-    /** Begins to connect a sink of notices or of business events. */
-    public static KafkaSink start(Vertx vertx, KafkaSettings settings, boolean isBusiness) {
-        KafkaSink sink = new KafkaSink(vertx, settings, isBusiness);
+    /** Begins to connect a sink of notices or of business events, which sends only some {@code types}. */
+    public static KafkaSink start(Vertx vertx, KafkaSettings settings, boolean isBusiness, Predicate<String> types) {
+        KafkaSink sink = new KafkaSink(vertx, settings, isBusiness, types);
         sink.connect();
         return sink;
     }
@@ -76,7 +79,13 @@ public final class KafkaSink implements EventSink {
 
     @Override
     public void take(List<Told> notices, Consumer<Boolean> onDone) {
-        worker.executeBlocking(() -> send(notices)).compose(sent -> sent).onComplete(result -> {
+        List<Told> wanted =
+                notices.stream().filter(told -> types.test(told.type())).toList();
+        if (wanted.isEmpty()) {
+            onDone.accept(true);
+            return;
+        }
+        worker.executeBlocking(() -> send(wanted)).compose(sent -> sent).onComplete(result -> {
             log(result);
             onDone.accept(result.succeeded());
         });
