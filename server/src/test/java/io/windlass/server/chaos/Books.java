@@ -19,6 +19,9 @@ final class Books {
     /** The first event of a partition is the list of currencies. */
     private static final int GENESIS_EVENTS = 1;
 
+    /** A longer log has one event that begins its checkpoints, or is about to get it. */
+    private static final int CHECKPOINTS_AFTER = 2_000;
+
     private final Map<String, Entry> byId = new HashMap<>();
     private final Map<Long, Entry> byPosition = new HashMap<>();
     private final List<Entry> entries = new ArrayList<>();
@@ -93,7 +96,7 @@ final class Books {
     /** Compares the number of events and the balances. */
     synchronized void compareSums(Seen seen) {
         long extra = seen.events() - entries.size() - balances.size() - GENESIS_EVENTS;
-        if (extra > 0) {
+        if (extra > (seen.events() > CHECKPOINTS_AFTER ? 1 : 0)) {
             find(Kind.DOUBLED, "events", extra + " are there that nobody was told of");
         } else if (extra < 0) {
             find(Kind.LOST, "events", -extra + " that somebody was told of are gone");
