@@ -6,10 +6,12 @@ import io.windlass.metrics.alerting.notify.Channel.Attempt;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ record Letter(String from, String to, String subject, Map<String, String> header
     /** RFC 5322 allows lines of 998 characters, the name of a header included. */
     static final int LINE_CHARS_MAX = 900;
 
+    private static final int WORD_CHARS_MAX = 52;
     private static final int RECIPIENTS_MAX = 50;
 
     private static final String ADDRESS = "[^\\s\\p{Cntrl}@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}";
@@ -115,9 +118,16 @@ record Letter(String from, String to, String subject, Map<String, String> header
     private static String header(String name, String value) throws IOException {
         String encoded = MimeUtility.encodeText(value, Mime.CHARSET, "B");
         if (encoded.equals(value)) {
-            // Text that looks like an encoded word must not be decoded by the reader.
-            return value.replace("=?", "= ?");
+            return value.contains("=?") ? encodedWords(value) : value;
         }
         return name.matches("(?i)from|to|cc|reply-to") ? header(mailboxes(value)) : encoded.replace(" ", "\n ");
+    }
+
+    /** Encodes ASCII that a reader could take for an encoded word. Angus Mail leaves all ASCII as it is. */
+    private static String encodedWords(String ascii) {
+        String lines = Base64.getMimeEncoder(WORD_CHARS_MAX, new byte[] {'\n'})
+                .encodeToString(ascii.getBytes(StandardCharsets.US_ASCII));
+        return String.join(
+                "\n ", lines.lines().map(word -> "=?utf-8?B?" + word + "?=").toList());
     }
 }

@@ -176,4 +176,14 @@ class MailTest {
                         .filter(line -> line.contains("instance=h"))
                         .count());
     }
+
+    @Test
+    void aSubjectThatLooksEncodedIsReadAsItWasWritten() throws Exception {
+        String subject = "slow query: select name from users where id=? or =?utf-8?Q?x?=";
+        String mail = content(
+                "email_configs: [{to: a@b.c, headers: {Subject: '" + subject + "'}}]", Groups.of(1, "down", true));
+
+        var read = new MimeMessage(null, new ByteArrayInputStream(mail.getBytes(StandardCharsets.US_ASCII)));
+        assertEquals(subject, read.getSubject());
+    }
 }
