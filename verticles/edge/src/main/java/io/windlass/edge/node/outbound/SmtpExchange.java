@@ -11,6 +11,7 @@ import jakarta.mail.MessagingException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -82,10 +83,12 @@ final class SmtpExchange {
     }
 
     private Properties settings(SSLSocketFactory sockets) {
+        // With UTF-8 on, Angus Mail logs a notice for each mail to a relay without SMTPUTF8.
+        boolean isAscii = StandardCharsets.US_ASCII.newEncoder().canEncode(relay.hello() + call.from() + call.to());
         Properties settings = new Properties();
         settings.putAll(Map.of(
                 "mail.mime.allowutf8",
-                true,
+                !isAscii,
                 "mail.smtp.localhost",
                 relay.hello(),
                 "mail.smtp.quitwait",
