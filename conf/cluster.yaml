@@ -2,7 +2,7 @@
 # so any one node may fail without data loss. windlass cluster init writes such settings, with TLS and a key;
 # this file is for setting up by hand. conf/windlass.yaml has the defaults.
 
-# Only node.id and node.zone differ between the hosts. Add them to each copy, or run
+# Only node.id and node.zone differ between the hosts. conf/windlass.service takes the short host name; by hand, run
 #   bin/windlass --settings conf/cluster.yaml --set node.id=ledger-1
 
 peers:

@@ -40,6 +40,9 @@ public final class SettingsReader {
     private static final Set<String> OF_CLIENTS =
             Set.of("WINDLASS_TARGET", "WINDLASS_KEY", "WINDLASS_KEY_FILE", "WINDLASS_CACERT");
 
+    /** The short name of the host, from {@code conf/windlass.service}. */
+    private static final String HOST_NAME = "WINDLASS_HOST_NAME";
+
     private static final String FILE_KEY = ".file";
     private static final String FILE_VARIABLE = "_FILE";
     private static final String FILE = "--settings";
@@ -83,7 +86,19 @@ public final class SettingsReader {
             reader.file(USUAL_FILE);
         }
         List<String> others = arguments.subList(isNamed ? 2 : 0, arguments.size());
-        return reader.environment(variables).arguments(others).settings();
+        reader.environment(variables);
+        if (variables.containsKey(HOST_NAME) && !variables.containsKey(Setting.NODE_ID.variable())) {
+            reader.nameAfter(variables.get(HOST_NAME));
+        }
+        return reader.arguments(others).settings();
+    }
+
+    /** Gives the node the name of its host, unless its cluster has only other names. */
+    private void nameAfter(String host) {
+        List<String> nodes = settings().list(Setting.PEERS_NODES);
+        if (nodes.isEmpty() || nodes.stream().anyMatch(node -> node.startsWith(host + "="))) {
+            put(Setting.NODE_ID, host);
+        }
     }
 
     /**
@@ -183,6 +198,7 @@ public final class SettingsReader {
     private static boolean isSetting(String variable, String value) {
         return variable.startsWith(OWN)
                 && !variable.startsWith(CLUSTER)
+                && !variable.equals(HOST_NAME)
                 && !OF_CLIENTS.contains(variable)
                 && !OF_KUBERNETES.matcher(variable + "=" + value).matches();
     }

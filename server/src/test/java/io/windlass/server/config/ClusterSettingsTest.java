@@ -33,8 +33,7 @@ class ClusterSettingsTest {
         Disk disk = FileDisk.open(data);
 
         for (String host : HOSTS) {
-            Map<String, String> variables = Map.of(Setting.NODE_ID.variable(), host);
-            Settings settings = SettingsReader.read(arguments, variables);
+            Settings settings = SettingsReader.read(arguments, variablesOn(host));
             NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
             assertEquals(host, config.peers().node());
             assertEquals(HOSTS, config.peers().names());
@@ -47,6 +46,20 @@ class ClusterSettingsTest {
         String script = entry("ExecStart").split("\\s+", 2)[0];
         Path packaged = Project.root().resolve("server/src/main/package");
         assertTrue(Files.isExecutable(Path.of(script.replace("/opt/windlass", packaged + ""))));
+    }
+
+    @Test
+    void theUnitKeepsTheNameThatAJoinHasWritten(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), "node.id: 2\npeers.nodes: 1=a:7100,2=b:7100");
+
+        Settings settings = SettingsReader.read(List.of("--settings", file.toString()), variablesOn("b"));
+
+        assertEquals("2", settings.text(Setting.NODE_ID));
+    }
+
+    private static Map<String, String> variablesOn(String host) throws IOException {
+        String[] variable = entry("Environment").split("=", 2);
+        return Map.of(variable[0], variable[1].replace("%l", host));
     }
 
     /** The value of a key of the unit, in one line. */
