@@ -6,6 +6,7 @@
 #   docker compose up -d && docker compose cp node-1:/tls/authority.crt .
 # For other machines, replace localhost and 127.0.0.1 below. To grow, certify a node, add it to the services and to
 # WINDLASS_PEERS_NODES, and run windlass cluster rebalance. After windlass cluster remove, delete its service.
+# A cluster without TLS upgrades by changing only the image in its own file: see manual/install.md.
 name: windlass
 
 x-node: &node
@@ -24,6 +25,7 @@ x-settings: &settings
   # Only containers of this project's network reach the port between the nodes.
   WINDLASS_PEERS_NODES: node-1=node-1:7100,node-2=node-2:7100,node-3=node-3:7100
   WINDLASS_PEERS_LISTEN: 0.0.0.0
+  WINDLASS_GROUPS_MONEY_PARTITIONS: "3"
   WINDLASS_PEERS_REPLICAS: "3"
   WINDLASS_PEERS_TLS_AUTHORITY: /tls/authority.crt
   WINDLASS_PEERS_TLS_NAMES: all
@@ -36,8 +38,15 @@ services:
   certify:
     image: windlass:@VERSION@
     profiles: [setup]
-    entrypoint: [windlass, cluster, certify, --alias, localhost, /var/lib/windlass]
-    volumes: ["tls:/var/lib/windlass"]
+    # The authority's key stays in a volume that no node mounts.
+    entrypoint:
+      - sh
+      - -ec
+      - |
+        windlass cluster certify --alias localhost /var/lib/windlass "$$@"
+        find /var/lib/windlass -type f ! -name authority.key -exec cp -p -t /tls {} +
+      - certify
+    volumes: ["authority:/var/lib/windlass", "tls:/tls"]
   node-1:
     <<: *node
     environment:
@@ -84,6 +93,7 @@ secrets:
     file: ./http-keys
 
 volumes:
+  authority:
   tls:
   node-1:
   node-2:

@@ -7,6 +7,7 @@
 #   kubectl apply -f kubernetes.yaml
 # To grow, give the next pod a certificate and a service, scale up, and run windlass cluster rebalance. To shrink, run
 # windlass cluster remove for the last pod, scale down, and delete its volume.
+# A cluster without TLS upgrades by changing only the image in its own file: see manual/install.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -124,6 +125,7 @@ spec:
                 windlass-0=windlass-0.windlass-peers:7100, windlass-1=windlass-1.windlass-peers:7100,
                 windlass-2=windlass-2.windlass-peers:7100, $(WINDLASS_NODE_ID)=$(WINDLASS_NODE_ID).windlass-peers:7100
             - {name: WINDLASS_PEERS_LISTEN, value: 0.0.0.0}
+            - {name: WINDLASS_GROUPS_MONEY_PARTITIONS, value: "3"}
             - {name: WINDLASS_PEERS_REPLICAS, value: "3"}
             - {name: WINDLASS_PEERS_TLS_NAMES, value: "all"}
             - {name: WINDLASS_PEERS_TLS_AUTHORITY, value: "/etc/windlass/tls/authority.crt"}

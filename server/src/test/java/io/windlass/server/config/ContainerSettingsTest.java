@@ -1,6 +1,7 @@
 package io.windlass.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,6 +42,11 @@ class ContainerSettingsTest {
                                 variables.put(one.getKey(), one.getValue().asText()));
             }
             assertPeer(service.getKey(), service.getKey(), variables);
+            String authority =
+                    compose.at("/services/certify/volumes/0").asText().split(":", 2)[0];
+            service.getValue()
+                    .path("volumes")
+                    .forEach(one -> assertFalse(one.asText().startsWith(authority + ":")));
         }
         assertEquals(4, compose.path("services").size());
     }
@@ -70,7 +76,7 @@ class ContainerSettingsTest {
         assertEquals(node, peers.node());
         assertEquals(node.equals("windlass-3") ? 4 : 3, peers.names().size());
         assertEquals(3, peers.placement().replicas());
-        assertTrue(settings.isDefault(Setting.GROUPS_MONEY_PARTITIONS));
+        assertEquals("3", settings.text(Setting.GROUPS_MONEY_PARTITIONS), "an empty node must fit a released cluster");
         assertTrue(peers.tls().orElseThrow().own().key().endsWith("/" + node + ".key"));
         assertEquals(peers.tls().orElseThrow().own().certificate(), settings.text(Setting.HTTP_TLS_CERTIFICATE));
         assertTrue(QueueConfig.of(settings, Optional.empty()).advertised().isPresent());
