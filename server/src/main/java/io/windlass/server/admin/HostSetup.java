@@ -153,8 +153,7 @@ final class HostSetup {
 
     /** Makes this host the node of a token, or renews its certificate if it is that; returns what was done. */
     String join(JoinToken token, boolean isFresh) throws IOException {
-        if (!isFresh
-                && reader.settings().text(Setting.NODE_ID).equals(token.node())
+        if (reader.settings().text(Setting.NODE_ID).equals(token.node())
                 && Files.exists(authority())
                 && Files.readString(authority()).equals(token.authority())) {
             token.own().write(tls, NODE, HostFile.SERVICE);
@@ -169,6 +168,9 @@ final class HostSetup {
         if (!isFresh) {
             throw new SettingsException(data + " has data, and a node joins empty: --fresh renames it to " + aside
                     + ". To keep it in use, run windlass cluster init here");
+        }
+        if (Files.exists(aside)) {
+            throw new SettingsException(aside + " exists, and nothing is overwritten: move it away");
         }
         if (systemd.runs(file)) {
             systemd.stop();

@@ -70,6 +70,10 @@ class ClusterSetupTest {
         on("b", "join", token.substring(0, token.length() - 4)).refused(2, "not whole");
         Files.writeString(Files.createDirectories(directory.resolve("b/data")).resolve("groups"), "money=1\n");
         on("b", "join", token).refused(2, "--fresh");
+        Path aside = Files.createDirectory(directory.resolve("b/data.before-cluster"));
+        on("b", "join", "--fresh", token).refused(2, "move it away");
+        assertEquals(List.of(), calls());
+        Files.delete(aside);
         assertFalse(Files.exists(file("b")));
 
         on(
@@ -82,6 +86,19 @@ class ClusterSetupTest {
         assertEquals("stop windlass.service", calls().get(0));
         String renewal = on("a", "invite", "2=[::1]").done().json().getString("token");
         assertTrue(on("b", "join", renewal).done().output().contains("renewed"));
+    }
+
+    @Test
+    void aRepeatedJoinLeavesAMemberRunningWithItsData() throws IOException {
+        String token = init();
+        on("b", "join", "--fresh", token).done();
+        Path groups = Files.createDirectories(directory.resolve("b/data")).resolve("groups");
+        Files.writeString(groups, "money=1\n");
+
+        on("b", "join", "--fresh", token).done();
+
+        assertTrue(Files.exists(groups));
+        assertFalse(calls().contains("stop windlass.service"));
     }
 
     @Test
