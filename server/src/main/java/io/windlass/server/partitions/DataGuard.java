@@ -129,8 +129,8 @@ public final class DataGuard {
         if (isDrill) {
             out.flag("drill", true);
         }
+        out.text("cluster_id", clusterId());
         peers.ifPresent(network -> {
-            out.text("cluster_id", network.ownData());
             long ahead = network.clocks().ahead(node);
             out.number("clock_ahead_millis", TimeUnit.NANOSECONDS.toMillis(ahead));
         });

@@ -132,7 +132,10 @@ class SiteLossTest {
                     "backup.log.seconds=1");
             try (LocalNode drill = new LocalNode(restore("drill", "--drill"), production)) {
                 Client http = drill.client();
-                http.get("/v1/info").has("/drill", "true");
+                assertTrue(http.get("/v1/info")
+                        .has("/drill", "true")
+                        .at("/cluster_id")
+                        .startsWith("R"));
                 http.put(
                                 "/v1/webhooks/shop",
                                 "{\"url\":\"http://" + address + "\",\"events\":[\"reconciliation.ended\"]}")
