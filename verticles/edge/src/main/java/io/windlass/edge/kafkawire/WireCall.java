@@ -13,8 +13,10 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 
@@ -101,6 +103,12 @@ final class WireCall {
 
     private void refuse(ApiException why) {
         AbstractResponse response = request.getErrorResponse(why);
+        if (response instanceof FetchResponse fetch) {
+            // librdkafka cannot parse null records, and repeats such a fetch without a pause.
+            fetch.data()
+                    .responses()
+                    .forEach(topic -> topic.partitions().forEach(part -> part.setRecords(MemoryRecords.EMPTY)));
+        }
         if (response == null) {
             end();
         } else {
