@@ -157,6 +157,10 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     @Override
     public Plan<Topics> commit(MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals) {
+        if (member.id().isEmpty() && member.generation() >= 0) {
+            // An expelled consumer commits like this; after a restore, with the offsets of lost messages.
+            return count -> Plan.done(Answer.rejected(QueueRejection.MEMBER_UNKNOWN));
+        }
         List<SetOffsets.Offset> all =
                 offsets.stream().map(SetOffsets.Offset::of).toList();
         Group.Id group = id(member.group());

@@ -91,6 +91,14 @@ class KafkaGroupsTest {
     }
 
     @Test
+    void aConsumerThatHasLostItsIdCannotCommitToAnEmptyGroup() {
+        queue.call("PUT /v1/topics/{topic}", "topic", "orders");
+        commit("", -1, 2);
+        assertEquals("member-unknown", refusal(commit("", 1, 4)));
+        assertEquals(2, committed());
+    }
+
+    @Test
     void aBatchThatIsTooLargeIsToldApartFromABrokenOne() {
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         assertTrue(
