@@ -131,6 +131,7 @@ public final class HostedPartition {
     void share(Optional<String> preferred) {
         preferred.ifPresent(preference::prefer);
         watch.look();
+        settings.raft().placement().damaged(watch.isDamaged());
         if (watch.standing().role() != ReplicaStatus.Role.RECOVERING && partition.isLocal()) {
             lag.measure(partition);
         }

@@ -46,6 +46,7 @@ public final class PartitionWatch extends FileNews {
     private final LeaderNews leaders;
     private volatile ReplicaStatus standing;
     private volatile Optional<Throwable> damage = Optional.empty();
+    private volatile boolean awaitsRepair;
     private volatile long tableBytes;
     private volatile Headroom headroom;
 
@@ -166,6 +167,7 @@ public final class PartitionWatch extends FileNews {
 
     @Override
     public void filesChecked(int damaged) {
+        awaitsRepair = damaged > 0;
         meters.damagedFiles(damaged);
     }
 
@@ -315,6 +317,11 @@ public final class PartitionWatch extends FileNews {
     /** The damage that a request has met since the replica started. Any thread. */
     Optional<Throwable> damage() {
         return damage;
+    }
+
+    /** Whether a request or the scrub has met damage that is not repaired. Any thread. */
+    boolean isDamaged() {
+        return awaitsRepair || damage.isPresent();
     }
 
     /** Ends a stopped replica for good if only a copy from other nodes can cure it. */

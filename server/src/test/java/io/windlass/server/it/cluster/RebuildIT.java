@@ -45,6 +45,9 @@ class RebuildIT {
 
             String refusal = pay(http, "the-first").expect(503).body();
             assertTrue(refusal.contains("00000000000000000001.log"), refusal);
+            Await.until(() -> cluster.leader() == 2);
+            Await.untilAsserted(() -> cluster.client(2).get("/v1/cluster").has("/partitions/0/missing/0", "1"));
+            assertTrue(pay(http, "the-first").expect(200).isReplay());
             pay(http, "the-second").expect(200);
 
             cluster.run("start");

@@ -14,6 +14,7 @@ final class Seat implements ReplicaPlacement {
     private final Clock clock;
     private final Runnable onLeader;
     private volatile long soundUntilNanos;
+    private volatile boolean isDamaged;
     private volatile Optional<Wanted> wanted = Optional.empty();
     private volatile Optional<Lead> lead = Optional.empty();
 
@@ -45,8 +46,18 @@ final class Seat implements ReplicaPlacement {
         soundUntilNanos = clock.monotonicNanos() + (isSound ? SILENCE_NANOS : 0);
     }
 
+    @Override
+    public void damaged(boolean isSo) {
+        isDamaged = isSo;
+    }
+
+    @Override
+    public boolean isDamaged() {
+        return isDamaged;
+    }
+
     boolean isSound() {
-        return soundUntilNanos - clock.monotonicNanos() > 0;
+        return !isDamaged && soundUntilNanos - clock.monotonicNanos() > 0;
     }
 
     Optional<Lead> lead() {

@@ -4,7 +4,7 @@ import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.DiskPressure;
 
 /**
- * Rates the disk of a member, so that one with a full or slow disk leaves the lead to another. Each
+ * Rates the disk of a member, so that one with a full, slow or damaged disk leaves the lead to another. Each
  * member broadcasts its strain with its time, see {@link Clocks}: 0 for a sound disk, and more for a worse one.
  *
  * <p>Used on the Raft loop.
@@ -22,6 +22,7 @@ final class DiskHealth {
     private long slowRunNanos;
     private long slowUntilNanos;
     private int fullness;
+    private boolean isDamaged;
 
     DiskHealth(Clock clock) {
         this.clock = clock;
@@ -44,8 +45,12 @@ final class DiskHealth {
         };
     }
 
-    /** A slow disk is better than one that refuses some writes. */
+    void damaged(boolean isSo) {
+        isDamaged = isSo;
+    }
+
+    /** A slow or damaged disk is better than one that refuses some writes. */
     int strain() {
-        return fullness + (clock.monotonicNanos() - slowUntilNanos < 0 ? 1 : 0);
+        return fullness + (isDamaged || clock.monotonicNanos() - slowUntilNanos < 0 ? 1 : 0);
     }
 }

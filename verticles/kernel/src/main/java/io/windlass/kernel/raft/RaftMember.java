@@ -185,6 +185,7 @@ final class RaftMember {
     }
 
     private void checkHealth() {
+        library.disk().damaged(library.settings().placement().isDamaged());
         if (clocks.isWrong(library.settings().node())) {
             handOver(Optional.empty());
         } else if (clocks.isStrained()) {

@@ -21,6 +21,13 @@ public interface ReplicaPlacement {
     /** Reports every second whether the group can count on this replica. On the Raft loop. */
     default void serves(boolean isSound) {}
 
+    /** Reports whether the replica runs with a file that is known to be damaged. Any thread. */
+    default void damaged(boolean isSo) {}
+
+    default boolean isDamaged() {
+        return false;
+    }
+
     /**
      * The place of a group.
      *
