@@ -84,7 +84,17 @@ class EveryFileIT {
             Await.until(() -> damaged(data), left -> left.stream().allMatch(path -> path.endsWith(FileKind.LOSS)));
             assertTrue(http.get(SAMPLES).at("/warnings/0").contains("damaged"));
             VerbRun.of(backup).refused(3, "accept the loss and delete");
-            assertEquals(sound, VerbRun.of("backup", "--list", place).output());
+            List<String> listed =
+                    VerbRun.of("backup", "--list", place).output().lines().toList();
+            assertEquals(sound.lines().count() + 1, listed.size(), "the sound backup stays beside the new one");
+            VerbRun.of("backup", "--verify", place).refused(3, FileKind.LOSS);
+            VerbRun.of(
+                            "restore",
+                            "--from",
+                            place,
+                            "--data",
+                            directory.resolve("restored").toString())
+                    .done();
             for (String mark : damaged(data)) {
                 Files.delete(data.resolve(mark));
             }
@@ -92,6 +102,10 @@ class EveryFileIT {
             VerbRun.of("backup", "--verify", place).done();
             verify(data).done();
             MainFlow.WALLET.verify(http, "a");
+        }
+        try (LocalNode node = new LocalNode(directory.resolve("restored"), SMALL)) {
+            MainFlow.WALLET.verify(node.client(), "a");
+            Await.until(() -> node.client().get(SAMPLES).at("/warnings/0").contains("damaged"));
         }
     }
 

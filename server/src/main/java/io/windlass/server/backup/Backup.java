@@ -122,6 +122,7 @@ public final class Backup extends Subcommand {
             terminal().err().println("the node's metrics miss this backup: " + files.root() + " cannot be written");
         }
         print(summary(made, (System.nanoTime() - started) / 1e9));
+        made.requireSound();
         if (keep.isPresent()) {
             Repository repository = new Repository(stores.at(place));
             terminal().err().println("older backups deleted: " + repository.prune(made.id(), keep.get()));

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record BackupCheck(Path directory, ProgressBar bar) {
     private static final int BLOCK_BYTES = 1 << 20;
 
-    /** The damage that a file had when it was copied: earlier versions checked only the files of partitions then. */
+    /** The damage that a file had when it was copied. Those of partitions were sound then. */
     static Optional<String> copiedDamage(ReadableDisk backup, String path) throws IOException {
         return DataFiles.isOfPartition(path) ? Optional.empty() : FileKind.damage(DataFiles.KINDS, backup, path);
     }

@@ -28,8 +28,20 @@ record BackupRun(BackupSource source, BackupProgress progress) {
      *
      * @param id empty for a directory
      * @param addedBytes the bytes that were written, after compression
+     * @param damage the damage that it has copied
      */
-    record Made(String id, BackupManifest manifest, DirectoryCopy.Copied copied, long addedBytes) {}
+    record Made(
+            String id, BackupManifest manifest, DirectoryCopy.Copied copied, long addedBytes, Optional<String> damage) {
+        /** Throws unless it may replace older backups. */
+        void requireSound() throws VerbFailure {
+            if (damage.isPresent()) {
+                throw new VerbFailure(
+                        ExitCode.UNSOUND,
+                        "the backup is made, but with damaged samples or locations, so it replaces no older one: "
+                                + damage.get());
+            }
+        }
+    }
 
     /** Makes the new directory {@code target}. */
     Made to(Path target) throws IOException {
@@ -38,7 +50,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
             BackupManifest manifest = manifest(copied, directory.written());
             directory.append(BackupManifest.NAME, ByteBuffer.wrap(manifest.encode()));
             directory.publish();
-            return new Made("", manifest, copied, manifest.bytes());
+            return new Made("", manifest, copied, manifest.bytes(), source.damage());
         }
     }
 
@@ -48,7 +60,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
         DirectoryCopy.Copied copied = copy(writer, writer.earlier());
         String id = Repository.newId(now);
         BackupManifest manifest = writer.publish(id, cluster(), manifest(copied, writer.written()));
-        return new Made(id, manifest, copied, writer.addedBytes());
+        return new Made(id, manifest, copied, writer.addedBytes(), source.damage());
     }
 
     /** The id of the cluster whose data it copies. */

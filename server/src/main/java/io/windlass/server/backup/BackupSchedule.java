@@ -147,14 +147,15 @@ final class BackupSchedule {
         addedBytes.addAndGet(made.addedBytes());
         seconds = (clock.getAsLong() - now) / 1e3;
         LOG.info("backup {} is in {}: {} new bytes", made.id(), plan.place(), made.addedBytes());
-        prune(repository, made.id(), plan.keep());
+        prune(repository, made, plan.keep());
         return now + interval;
     }
 
-    private void prune(Repository repository, String madeId, int keep) {
+    private void prune(Repository repository, BackupRun.Made made, int keep) {
         try {
+            made.requireSound();
             if (keep > 0) {
-                repository.prune(madeId, keep);
+                repository.prune(made.id(), keep);
             }
             repository.sweep(clock);
         } catch (IOException e) {

@@ -37,6 +37,7 @@ final class BackupSource implements ReadableDisk {
     private final ReadableDisk local;
     private final List<RemoteDisk> others = new ArrayList<>();
     private final List<String> silent = new ArrayList<>();
+    private final List<String> damage = new ArrayList<>();
     private final Holders holders;
     private byte[] groups = {};
     private boolean isExact;
@@ -91,6 +92,11 @@ final class BackupSource implements ReadableDisk {
         return silent;
     }
 
+    /** The first damage in the samples and locations that were copied. It must not cost the backup of the logs. */
+    Optional<String> damage() {
+        return damage.stream().findFirst();
+    }
+
     /** Copies the location histories; those of a placed partition come from a node that has it. */
     void copyLocations(CopyTarget target) throws IOException {
         copyLocations(local, TrailStore.DIRECTORY, target);
@@ -102,9 +108,21 @@ final class BackupSource implements ReadableDisk {
         }
     }
 
-    private static void copyLocations(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
-        TrailCopy.copy(disk, directory, target);
-        FileKind.requireSound(List.of(DataFiles.LOSS_MARK), disk, directory);
+    private void copyLocations(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
+        TrailCopy.copy(disk, directory, target, damage::add);
+        copyLossMarks(disk, directory, target);
+    }
+
+    /** With the marks, a check of the backup and a restored node know of the loss too. */
+    private void copyLossMarks(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
+        for (String name : disk.list(directory)) {
+            String path = directory + "/" + name;
+            Optional<String> loss = FileKind.damage(List.of(DataFiles.LOSS_MARK), disk, path);
+            if (loss.isPresent()) {
+                damage.add(loss.get());
+                target.append(path, StandardCharsets.UTF_8.encode(loss.get()));
+            }
+        }
     }
 
     /** A holder, or another node if that is still fetching the files of a directory. */
@@ -127,8 +145,8 @@ final class BackupSource implements ReadableDisk {
         for (String tenant : holder instanceof RemoteDisk remote
                 ? remote.directories(SampleCopy.DIRECTORY)
                 : files.directories(SampleCopy.DIRECTORY)) {
-            SampleCopy.copy(holder, tenant, target);
-            FileKind.requireSound(List.of(DataFiles.LOSS_MARK), holder, SampleCopy.DIRECTORY + "/" + tenant);
+            SampleCopy.copy(holder, tenant, target, damage::add);
+            copyLossMarks(holder, SampleCopy.DIRECTORY + "/" + tenant, target);
         }
     }
 

@@ -3,6 +3,7 @@ package io.windlass.metrics;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.FileKind.Repair;
 import io.windlass.metrics.remote.SampleHolding;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Copies the store of one tenant while it is in use: samples, series and retention. All files are
@@ -45,8 +47,9 @@ public final class SampleCopy {
 
     private SampleCopy() {}
 
-    /** Copies the store in a directory below {@link #DIRECTORY}, unless that is no store. */
-    public static void copy(ReadableDisk disk, String name, CopyTarget target) throws IOException {
+    /** Copies the store in a directory below {@link #DIRECTORY}, unless that is no store. Damage is copied too. */
+    public static void copy(ReadableDisk disk, String name, CopyTarget target, Consumer<String> onDamage)
+            throws IOException {
         if (!name.matches("[0-9]{1,10}")) {
             return;
         }
@@ -58,7 +61,7 @@ public final class SampleCopy {
                     ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
                     for (Map.Entry<String, DiskReader> file : open.entrySet()) {
                         target.appendAll(file.getKey(), file.getValue(), block);
-                        check(file.getKey(), file.getValue());
+                        check(file.getKey(), file.getValue(), onDamage);
                     }
                     return;
                 }
@@ -93,10 +96,14 @@ public final class SampleCopy {
     }
 
     /** Checks the very file that was copied, which the node may have replaced since. */
-    private static void check(String path, DiskReader file) throws IOException {
+    private static void check(String path, DiskReader file, Consumer<String> onDamage) throws IOException {
         Optional<FileKind> kind = FileKind.of(KINDS, path);
         if (kind.isPresent()) {
-            kind.get().check().open(new OneFile(file), path).finish();
+            try {
+                kind.get().check().open(new OneFile(file), path).finish();
+            } catch (CorruptFileException found) {
+                onDamage.accept(found.damage());
+            }
         }
     }
 

@@ -1,12 +1,16 @@
 package io.windlass.edge.locations;
 
 import io.windlass.kernel.ports.CopyTarget;
+import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.scrub.CorruptFileException;
+import io.windlass.kernel.scrub.FileCheck;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.FileKind.Repair;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Copies the trail files of a running node. */
 public final class TrailCopy {
@@ -27,9 +31,10 @@ public final class TrailCopy {
 
     /**
      * Copies every day of a directory up to its last whole record. The indexes are not copied: a
-     * node makes them when it needs them.
+     * node makes them when it needs them. A damaged day is copied as it is.
      */
-    public static void copy(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
+    public static void copy(ReadableDisk disk, String directory, CopyTarget target, Consumer<String> onDamage)
+            throws IOException {
         for (String day : disk.list(directory)) {
             String path = directory + "/" + day;
             if (day.endsWith(TrailFiles.TRAIL)) {
@@ -37,9 +42,22 @@ public final class TrailCopy {
                     DayScans.copy(disk, path, target);
                 } catch (CorruptFileException erasedMeanwhile) {
                     // A record that is being rewritten has a wrong checksum for a moment.
-                    target.discard(path);
-                    DayScans.copy(disk, path, target);
+                    copyAgain(disk, path, target, onDamage);
                 }
+            }
+        }
+    }
+
+    private static void copyAgain(ReadableDisk disk, String path, CopyTarget target, Consumer<String> onDamage)
+            throws IOException {
+        try {
+            target.discard(path);
+            DayScans.copy(disk, path, target);
+        } catch (CorruptFileException found) {
+            onDamage.accept(found.damage());
+            target.discard(path);
+            try (DiskReader file = disk.reader(path)) {
+                target.appendAll(path, file, ByteBuffer.allocate(FileCheck.STEP_BYTES));
             }
         }
     }

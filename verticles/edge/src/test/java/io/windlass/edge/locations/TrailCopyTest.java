@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +27,8 @@ class TrailCopyTest {
     private static final long DAY = Duration.ofDays(1).toNanos();
     private static final Id128 ANN = new Id128(1, 2);
     private static final Id128 BEN = new Id128(3, 4);
+
+    private final List<String> damage = new ArrayList<>();
 
     @TempDir
     private Path place;
@@ -74,6 +77,24 @@ class TrailCopyTest {
     }
 
     @Test
+    void aDamagedDayIsNamedAndCopiedAsItIs() throws IOException {
+        Path data = place.resolve("data");
+        try (TrailFiles files = new TrailFiles(data.resolve(TrailStore.DIRECTORY), 30)) {
+            add(files, ANN, DAY + 1);
+            add(files, BEN, DAY + 2);
+        }
+        String day = "trails/1970-01-02.trail";
+        byte[] bytes = Files.readAllBytes(data.resolve(day));
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(data.resolve(day), bytes);
+
+        copy(data);
+
+        assertTrue(damage.get(0).contains(day));
+        assertEquals(-1, Files.mismatch(data.resolve(day), place.resolve("copy").resolve(day)));
+    }
+
+    @Test
     void aNodeWithoutLocationsHasNoneInItsCopy() throws IOException {
         copy(Files.createDirectory(place.resolve("data")));
         assertTrue(Files.notExists(place.resolve("copy/trails")));
@@ -81,7 +102,7 @@ class TrailCopyTest {
 
     private void copy(Path data) throws IOException {
         try (NewDirectory copy = NewDirectory.begin(place.resolve("copy"))) {
-            TrailCopy.copy(new FileView(data), TrailStore.DIRECTORY, copy);
+            TrailCopy.copy(new FileView(data), TrailStore.DIRECTORY, copy, damage::add);
             copy.publish();
         }
     }
