@@ -3,7 +3,6 @@ package io.windlass.server;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.windlass.edge.cluster.PeerNetwork;
@@ -261,17 +260,15 @@ final class Node {
                 .compose(done -> closeDisk());
     }
 
-    /** Completes changes to shared tables that a shutdown left in only some partitions. */
+    /**
+     * Completes changes to shared tables that a shutdown left in only some partitions. The features run side by side,
+     * since each waits a whole timeout for a stopped partition.
+     */
     private Future<Void> alignShared() {
-        Future<Void> all = Future.succeededFuture();
-        for (Feature<?> feature : features) {
-            all = all.compose(done -> {
-                Promise<Void> aligned = Promise.promise();
-                service.align(feature, everywhere -> aligned.complete());
-                return aligned.future();
-            });
-        }
-        return all;
+        return Future.all(features.stream()
+                        .map(feature -> Future.<Boolean>future(aligned -> service.align(feature, aligned::complete)))
+                        .toList())
+                .mapEmpty();
     }
 
     private Future<Void> closeDisk() {
