@@ -11,6 +11,7 @@ import io.windlass.server.cli.VerbRun;
 import io.windlass.server.files.DataFiles;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.partitions.Restore;
 import io.windlass.server.production.MainFlow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -119,13 +120,16 @@ class EveryFileIT {
             fill(nodes.client(3), data);
             String history = nodes.client(3).get(HISTORY).expect(200).body();
             List<Predicate<String>> rounds = List.of(
-                    EveryFileIT::needsNoReplica,
+                    path -> needsNoReplica(path) || path.equals("placement/current"),
                     path -> path.matches(".*([.]sealed|[.]logz|/kept/.*log)"),
                     path -> !path.equals("groups"));
             for (Predicate<String> round : rounds) {
                 nodes.stop(3);
                 eachFlipIsFound(data, round);
                 flipAll(data, round);
+                assertEquals(
+                        round.test("placement/current"),
+                        Restore.cluster(new FileView(data)).isEmpty());
                 nodes.start(3);
                 Client http = nodes.client(3);
                 Await.until(() -> damaged(data), List::isEmpty);

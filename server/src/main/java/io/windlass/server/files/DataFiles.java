@@ -27,7 +27,8 @@ public final class DataFiles {
                             new FileKind("journal", "journal/[^/]+", JournalReplay::check, Repair.REWRITE),
                             new FileKind("groups", GroupCounts.FILE, GroupCounts::check, Repair.REWRITE),
                             new FileKind("copy of groups", GroupCounts.COPY, FileCheck::ofTrailer, Repair.REWRITE),
-                            new FileKind("placement", "placement/current", FileCheck::ofTrailer, Repair.DELETE),
+                            // Without it, a start would take the data for that of another cluster.
+                            new FileKind("placement", "placement/current", FileCheck::ofTrailer, Repair.NONE),
                             new FileKind("stored file", "archive/.+[.]stored", StoredView::check, Repair.NONE),
                             new FileKind("leftover note", "archive/leftovers/[^/]+", StoredView::check, Repair.DELETE),
                             FileKind.unchecked("draft", "(metrics|trails)/.+[.](draft|new)"),

@@ -67,7 +67,9 @@ public final class Restore {
     public static String cluster(ReadableDisk disk) throws IOException {
         try {
             String placed = PlacementFile.load(disk).cluster();
-            return placed.isEmpty() ? ReplicaGroup.id(disk, directory(1)).orElse("") : placed;
+            return placed.isEmpty() && !PlacementFile.isDamaged(disk)
+                    ? ReplicaGroup.id(disk, directory(1)).orElse("")
+                    : placed;
         } catch (DamagedLogException damaged) {
             return "";
         }

@@ -30,6 +30,11 @@ public final class PlacementFile {
         return isSound ? Placement.decode(new Source(content)) : Placement.NONE;
     }
 
+    /** Whether the node has a placement that it cannot read. */
+    public static boolean isDamaged(ReadableDisk disk) throws IOException {
+        return disk.read(PATH).isPresent() && load(disk).version() == 0;
+    }
+
     /** Whether the node was removed from its cluster. */
     public static boolean isRemoved(ReadableDisk disk) throws IOException {
         return disk.read(REMOVED).isPresent();
