@@ -11,6 +11,7 @@ import io.windlass.server.cli.VerbRun;
 import io.windlass.server.files.DataFiles;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.partitions.Restore;
 import io.windlass.server.production.MainFlow;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -84,7 +85,17 @@ class EveryFileIT {
             Await.until(() -> damaged(data), left -> left.stream().allMatch(path -> path.endsWith(FileKind.LOSS)));
             assertTrue(http.get(SAMPLES).at("/warnings/0").contains("damaged"));
             VerbRun.of(backup).refused(3, "accept the loss and delete");
-            assertEquals(sound, VerbRun.of("backup", "--list", place).output());
+            List<String> listed =
+                    VerbRun.of("backup", "--list", place).output().lines().toList();
+            assertEquals(sound.lines().count() + 1, listed.size(), "the sound backup stays beside the new one");
+            VerbRun.of("backup", "--verify", place).refused(3, FileKind.LOSS);
+            VerbRun.of(
+                            "restore",
+                            "--from",
+                            place,
+                            "--data",
+                            directory.resolve("restored").toString())
+                    .done();
             for (String mark : damaged(data)) {
                 Files.delete(data.resolve(mark));
             }
@@ -92,6 +103,10 @@ class EveryFileIT {
             VerbRun.of("backup", "--verify", place).done();
             verify(data).done();
             MainFlow.WALLET.verify(http, "a");
+        }
+        try (LocalNode node = new LocalNode(directory.resolve("restored"), SMALL)) {
+            MainFlow.WALLET.verify(node.client(), "a");
+            Await.until(() -> node.client().get(SAMPLES).at("/warnings/0").contains("damaged"));
         }
     }
 
@@ -105,13 +120,16 @@ class EveryFileIT {
             fill(nodes.client(3), data);
             String history = nodes.client(3).get(HISTORY).expect(200).body();
             List<Predicate<String>> rounds = List.of(
-                    EveryFileIT::needsNoReplica,
+                    path -> needsNoReplica(path) || path.equals("placement/current"),
                     path -> path.matches(".*([.]sealed|[.]logz|/kept/.*log)"),
                     path -> !path.equals("groups"));
             for (Predicate<String> round : rounds) {
                 nodes.stop(3);
                 eachFlipIsFound(data, round);
                 flipAll(data, round);
+                assertEquals(
+                        round.test("placement/current"),
+                        Restore.cluster(new FileView(data)).isEmpty());
                 nodes.start(3);
                 Client http = nodes.client(3);
                 Await.until(() -> damaged(data), List::isEmpty);
