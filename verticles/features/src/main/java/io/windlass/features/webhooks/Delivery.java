@@ -10,6 +10,7 @@ import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The row that tracks the delivery of one message to one webhook.
@@ -23,7 +24,7 @@ import java.util.Optional;
  * @param before the place in the log just before its event; empty in format 3
  * @param chars the length of the payload, for the index, which sees no texts
  * @param deliveredBefore the {@link Tally#delivered} of its webhook at its last attempt
- * @param refusals the failed attempts before each of which the receiver has accepted another message
+ * @param refusals the failed attempts that count against the message; see {@link #after}
  */
 record Delivery(
         Id id,
@@ -38,6 +39,10 @@ record Delivery(
         @Since(4) int refusals) {
     /** With the pauses of {@link WebhooksEvent#PLAN}, so many refusals take three days. */
     static final int REFUSALS_MAX = 30;
+
+    /** The results that a message itself can cause, unlike those of a proxy whose receiver is away. */
+    private static final Set<String> REJECTIONS =
+            Set.of("status 400", "status 409", "status 413", "status 422", "status 500");
 
     private static final Backoff WHILE_ABSENT = new Backoff(5_000, 600_000);
 
@@ -142,13 +147,17 @@ record Delivery(
                 id, webhook, news, newStatus, newResult, newRetry, before, chars, deliveredBefore, refusals);
     }
 
-    /** Returns a copy after an attempt. Only a receiver that accepts other messages can make this one fail. */
-    Delivery after(WebhooksCommand.NoteRefusal answer, long delivered, long nowNanos) {
+    /**
+     * Returns a copy after an attempt. Only a receiver that accepts other messages can make this one fail, or one that
+     * rejects it while the {@code waiting} deliveries leave no room for others.
+     */
+    Delivery after(WebhooksCommand.NoteRefusal answer, long delivered, int waiting, long nowNanos) {
         String words = answer.attempt().result();
         if (answer.attempt().isDone()) {
             return with(Status.DELIVERED, words, retry.done());
         }
-        boolean isRefusal = delivered > deliveredBefore;
+        boolean isRefusal = delivered > deliveredBefore
+                || (Subscription.isFull(waiting, (long) waiting * chars) && REJECTIONS.contains(words));
         int count = refusals + (isRefusal ? 1 : 0);
         if (count >= REFUSALS_MAX) {
             return with(Status.FAILED, words, retry.done());

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
  */
 record Place(int partition, long sequence, int rows) {
     static final int PARTITIONS_MAX = 1_024;
+    static final int CUT_CHARS_MAX = 20_000;
 
     /** Reads a position of the event stream, where {@code 1:5.2} lies behind the second row of event 5. */
     static Place of(String text) {

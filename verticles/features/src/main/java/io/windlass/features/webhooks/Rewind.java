@@ -22,7 +22,7 @@ record Rewind(
         @Property(
                 value = "The cut after which events are sent; partitions that it omits stay.",
                 example = "1:1",
-                max = 20_000)
+                max = Place.CUT_CHARS_MAX)
         Optional<String> position,
 
         @Property(value = "The time from which events are sent.", example = "2027-01-01T09:00:00Z")
@@ -33,7 +33,7 @@ record Rewind(
     record Rewound(
             Webhook.Id webhook,
 
-            @Property(value = "The cut after which every event is sent.", example = "1:1")
+            @Property(value = "The cut after which every event is sent.", example = "1:1", max = Place.CUT_CHARS_MAX)
             String position)
             implements RecordDocument {}
 

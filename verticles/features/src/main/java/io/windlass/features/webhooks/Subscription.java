@@ -36,8 +36,9 @@ record Subscription(
             List<Subscription> all = new ArrayList<>();
             committed.all().forEach(webhook -> {
                 var pending = committed.index.pending(webhook.number());
-                boolean isFull = pending.size() >= WINDOW
-                        || pending.stream().mapToLong(Delivery::chars).sum() >= WINDOW_CHARS;
+                boolean isFull = isFull(
+                        pending.size(),
+                        pending.stream().mapToLong(Delivery::chars).sum());
                 Cursor cursor = committed.cursor(webhook.id());
                 all.add(new Subscription(
                         webhook.id(),
@@ -63,5 +64,9 @@ record Subscription(
 
     boolean wants(BusinessEvent event) {
         return event.tenant() == id.tenant() && wish.wants(event.name());
+    }
+
+    static boolean isFull(int deliveries, long chars) {
+        return deliveries >= WINDOW || chars >= WINDOW_CHARS;
     }
 }

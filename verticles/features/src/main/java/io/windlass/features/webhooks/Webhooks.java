@@ -135,7 +135,7 @@ public final class Webhooks {
         deliveries.remove(delivery.id());
     }
 
-    private Line line(Webhook.Id webhook) {
+    Line line(Webhook.Id webhook) {
         return lines.find(webhook).orElseGet(() -> new Line(webhook, 0, 0));
     }
 

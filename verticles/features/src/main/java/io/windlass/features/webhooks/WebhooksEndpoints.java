@@ -11,8 +11,11 @@ import static io.windlass.kernel.record.RecordEndpoint.put;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
 import java.util.Set;
 
@@ -20,6 +23,7 @@ import java.util.Set;
 final class WebhooksEndpoints {
     static final Preconditions CONDITIONS = new Preconditions("webhooks", 0x0A09);
 
+    private static final int CURSORS_FORMAT = 4;
     private static final String ALL = "/v1/webhooks";
     static final String ANNOUNCEMENTS = ALL + "/announcements";
     private static final String WEBHOOK = ALL + "/{webhook_id}";
@@ -29,7 +33,7 @@ final class WebhooksEndpoints {
 
     static List<Endpoint<Webhooks>> all(Entropy entropy, Set<String> reserved) {
         return List.of(
-                CONDITIONS.guard(put(
+                placing(CONDITIONS.guard(put(
                                 1_001,
                                 WEBHOOK,
                                 OPERATE,
@@ -39,7 +43,7 @@ final class WebhooksEndpoints {
                                 Webhook.Shown.class,
                                 (wish, request) -> wish.command(entropy),
                                 Success.DONE,
-                                Success.CREATED)),
+                                Success.CREATED))),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
                 get(1_003, ALL, OPERATE, "Lists all webhooks")
@@ -68,5 +72,24 @@ final class WebhooksEndpoints {
                                 NewSecret.class,
                                 WebhooksEvent.Rotation.class,
                                 (wish, request) -> wish.command(entropy)));
+    }
+
+    /** Lets a group of several partitions run the request as {@link NewWebhook#place}. */
+    private static Endpoint<Webhooks> placing(Endpoint<Webhooks> put) {
+        Verb.Submit<Webhooks> plain = (Verb.Submit<Webhooks>) put.verb();
+        RecordRequest<NewWebhook> form = RecordRequest.of(NewWebhook.class, put.method(), put.path());
+        Verb.Reader<Verb.Intent<Webhooks>> reader = request -> plain.reader()
+                .read(request)
+                .then(intent -> Read.good(
+                        request.writes(CURSORS_FORMAT) ? form.read(request).place(intent) : intent));
+        return new Endpoint<>(
+                put.number(),
+                put.method(),
+                put.path(),
+                put.access(),
+                put.summary(),
+                put.fields(),
+                put.id(),
+                new Verb.Submit<>(plain.result(), plain.successes(), reader));
     }
 }

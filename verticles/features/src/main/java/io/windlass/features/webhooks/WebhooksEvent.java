@@ -294,7 +294,8 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Delivery before = state.deliveries.find(cause.attempt().delivery()).orElseThrow();
             Tally tally = state.tally(before.id().webhook());
-            Delivery after = before.after(cause, tally.delivered(), moment.timeNanos());
+            Delivery after = before.after(
+                    cause, tally.delivered(), state.line(tally.webhook()).waiting(), moment.timeNanos());
             state.put(after);
             if (state.webhookOf(before).isPresent()) {
                 state.tallies.put(tally.after(after));

@@ -141,7 +141,10 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     record Progress(
             Webhook.Id webhook,
 
-            @Property(value = "The cut up to which no event is outstanding.", example = "1:18")
+            @Property(
+                    value = "The cut up to which no event is outstanding.",
+                    example = "1:18",
+                    max = Place.CUT_CHARS_MAX)
             String position,
 
             @Property(value = "The time from the oldest pending event to the end of the log.", example = "0")

@@ -40,6 +40,7 @@ class CursorsTest {
     private final WebhookFeed[] feeds = {new WebhookFeed(0), new WebhookFeed(1)};
     private final List<HttpCall> received = new ArrayList<>();
     private int messages;
+    private int refusal = 500;
 
     private record NothingCopied() implements RowLookup<Webhooks, Long> {
         @Override
@@ -86,7 +87,7 @@ class CursorsTest {
                 if (isAccepted) {
                     received.add(call);
                 }
-                lowest.submit(effect.then().apply(CallResult.of(isAccepted ? 200 : 500, JsonMembers.NONE)));
+                lowest.submit(effect.then().apply(CallResult.of(isAccepted ? 200 : refusal, JsonMembers.NONE)));
             }
             lowest.commitAll();
         }
@@ -106,6 +107,7 @@ class CursorsTest {
     @Seeds(3)
     void anAbsentReceiverCostsOneWindowAndGetsEveryEventOnceThroughChangesOfLeader(long seed) {
         Random random = new Random(seed);
+        refusal = 503;
         put("away", "a");
         put("here", "a");
         int count = Subscription.WINDOW + 200;
@@ -197,6 +199,34 @@ class CursorsTest {
                         .map(call -> call.body().replaceAll(".*:|}", ""))
                         .sorted()
                         .toList());
+    }
+
+    @Test
+    void aWindowOfRejectedMessagesMakesRoomButOneOfAnAbsentReceiverStays() {
+        put("w", "*");
+        for (int i = 0; i < Subscription.WINDOW; i++) {
+            announce(0, "poison");
+        }
+        announce(0, "a");
+        int rounds = Subscription.WINDOW / 4 * (Delivery.REFUSALS_MAX + 2);
+        refusal = 404;
+        run(rounds, call -> !call.body().contains("poison"));
+        has(call("GET", "/status", "w"), "'pending':500,'delivered':0,'failed':0");
+        refusal = 422;
+        run(rounds, call -> !call.body().contains("poison"));
+        assertEquals(1, received.size());
+    }
+
+    @Test
+    void aNewWebhookGetsTheLaterEventsOfAPartitionWhoseClockLags() {
+        lowest.pass(Duration.ofHours(1).toNanos());
+        announce(1, "a");
+        group.withSpreadPlans()
+                .call("PUT" + HOOK, "webhook_id", "w", "url", "http://127.0.0.1:9/w", "events", List.of("a"));
+        announce(1, "a");
+        run(3, call -> true);
+        assertEquals(1, received.size());
+        has(received.get(0).body(), "'n':2");
     }
 
     @Test

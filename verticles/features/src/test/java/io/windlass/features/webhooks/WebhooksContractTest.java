@@ -2,12 +2,16 @@ package io.windlass.features.webhooks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,19 +37,34 @@ class WebhooksContractTest {
 
     @Test
     void aRunMeetsAllThereIs() {
-        // Deliveries need a feed or format 3: see CursorsTest and WebhooksTest.
-        Set<String> elsewhere = Set.of(
-                "Announced",
-                "Attempted",
-                "AttemptRefused",
-                "CursorMoved",
-                "DeliveryAttempted",
-                "Resent",
-                "DeliveryForgotten");
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, elsewhere::contains));
-        assertEquals(
-                Set.of(),
-                FeatureContract.answersNotMet(
-                        feature, 30, 2_000, name -> name.contains("/deliveries") || name.contains("last_error")));
+        ScriptedRun script = deliverInBothFormats();
+        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, script.eventsMet()::contains));
+        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 30, 2_000, script.answersMet()::contains));
+    }
+
+    /** Random requests make no deliveries, which need a feed or format 3. */
+    private ScriptedRun deliverInBothFormats() {
+        CalledFeature<Webhooks> called = new CalledFeature<>(feature);
+        ScriptedRun run = new ScriptedRun(called);
+        String hook = " /v1/webhooks/{webhook_id}";
+        for (String id : List.of("new", "old")) {
+            called.live().fallBack(id.equals("old"));
+            run.call("PUT" + hook, "webhook_id", id, "url", "http://127.0.0.1:9/", "events", List.of(id));
+            for (int i = 0; i < 2; i++) {
+                run.call("POST /v1/webhooks/announcements", "message_id", id + i, "event", id, "data", Map.of());
+            }
+            if (id.equals("new")) {
+                CursorsTest.feed(new WebhookFeed(0), List.of(called.live()), 0);
+            }
+            var attempt = new WebhooksCommand.NoteAttempt(new Delivery.Id(0, id, 1), 0, false, "status 429");
+            called.live().submit(new WebhooksCommand.NoteRefusal(attempt, false, 1));
+            run.call("POST" + hook + "/deliveries/{delivery_id}/resend", "webhook_id", id, "delivery_id", "1");
+            for (int day = 0; day < 10; day++) {
+                run.call("GET" + hook + "/deliveries", "webhook_id", id);
+                run.call("GET" + hook + "/status", "webhook_id", id);
+                run.pass(Duration.ofDays(1));
+            }
+        }
+        return run;
     }
 }
