@@ -48,6 +48,15 @@ class InFlightIT {
                     List.of(1030, 0, 1032),
                     results.stream().map(Purse.Result::code).toList());
 
+            List<Purse.Result> circle = purse.transfer(List.of(
+                    new Purse.Order(4, B, C, 1_000),
+                    new Purse.Order(5, C, A, 1_000),
+                    new Purse.Order(6, A, B, 1_000),
+                    new Purse.Order(7, C, B, 1)));
+            assertEquals(
+                    List.of(0, 0, 0, 1032),
+                    circle.stream().map(Purse.Result::code).toList());
+
             aChainIsPaid(http);
             aRecordedRefusalSaysSo(http);
             noTransferSlipsPastIfVersion(http);

@@ -104,6 +104,10 @@ interface WalletWaits extends WaitingFeature<Wallets> {
     /** Only the outcome tells the accounts of a hold. The lock of a sweep's payer is its own. */
     private static boolean namesLocked(Command<Wallets> command, Event<Wallets> outcome, Wallets state) {
         Records<Id128, StripeLock> locks = state.stripes().locks();
+        if (outcome instanceof HoldGroupEvent.HoldGroupBegun begun
+                && begun.group().endsHolds()) {
+            return locks.count() > 0;
+        }
         if (!(command instanceof ChannelCommand<?>)
                 && outcome instanceof PostingEvent posted
                 && !(command instanceof NotedTransfer)

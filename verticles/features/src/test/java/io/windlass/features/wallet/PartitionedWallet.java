@@ -44,6 +44,7 @@ public final class PartitionedWallet {
     private final CalledGroup<Wallets> group;
     private final int partitions;
     private boolean writesDetails = true;
+    private int format = Integer.MAX_VALUE;
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
     public PartitionedWallet() {
@@ -69,6 +70,11 @@ public final class PartitionedWallet {
     public PartitionedWallet crossInRuns(boolean isNew) {
         group.partitions().forEach(run -> run.fallBack(!isNew));
         return this;
+    }
+
+    /** Lets the edge read requests as in a cluster that writes {@code inUse}. */
+    public void readInFormat(int inUse) {
+        format = inUse;
     }
 
     /** The id of the customer in a partition, from 1. */
@@ -186,7 +192,7 @@ public final class PartitionedWallet {
                 .findFirst()
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
-        Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
+        Request request = ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw))).inFormat(format);
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
             Answer answer = submit(good(submit.reader().read(request)));
             if (answer instanceof Answer.Accepted accepted) {
@@ -211,7 +217,9 @@ public final class PartitionedWallet {
         Verb.Intent<Wallets> intent = wanted.in(partitions, 1);
         int partition = 1 + intent.route().partition(partitions).orElseThrow();
         boolean isOfAccount = intent.command() instanceof OpenAccount || intent.command() instanceof AccountCommand;
-        if (intent.spread().isEmpty() || partitions == 1 || !(isOfAccount || writesDetails)) {
+        if (intent.spread().isEmpty()
+                || (partitions == 1 && !intent.command().isAlwaysPlanned())
+                || !(isOfAccount || writesDetails)) {
             return submit(partition, intent.command());
         }
         Step<Wallets, Answer> first = intent.spread().get().apply(1).begin(partitions);

@@ -86,4 +86,9 @@ public interface Command<S> {
     default boolean isBatchable() {
         return false;
     }
+
+    /** Whether the plan of its intent runs in a group of one partition too. */
+    default boolean isAlwaysPlanned() {
+        return false;
+    }
 }

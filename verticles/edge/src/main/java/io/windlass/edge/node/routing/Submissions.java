@@ -20,7 +20,8 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
             return;
         }
         Verb.Intent<S> intent = groups.locate(feature, ((Read.Good<Verb.Intent<S>>) read).value());
-        if (intent.spread().isPresent() && groups.of(feature).size() > 1) {
+        if (intent.spread().isPresent()
+                && (groups.of(feature).size() > 1 || intent.command().isAlwaysPlanned())) {
             int first = groups.of(feature).get(0).settings().number();
             run(feature, intent.spread().get().apply(first), onReply);
         } else {

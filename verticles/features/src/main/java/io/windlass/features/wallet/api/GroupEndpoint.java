@@ -54,7 +54,7 @@ final class GroupEndpoint {
             new Verb.Submit<>(
                     WalletResults.GROUP,
                     List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                    request -> WalletFields.withReference(request).then(GroupEndpoint::read)));
+                    request -> WalletEndpoints.referenced(request, GroupEndpoint::read)));
 
     private GroupEndpoint() {}
 

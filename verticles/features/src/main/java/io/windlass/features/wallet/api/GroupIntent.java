@@ -29,13 +29,14 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
     Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers) {
         List<String> payers =
                 transfers.stream().map(leg -> leg.from().text()).distinct().toList();
-        return new GuardedRequest(
-                        catalog,
-                        id,
-                        payers,
-                        Optional.of(transfers.get(0)),
-                        intent(places -> new GroupTransfer(legs(transfers, places), isAwaited, false)))
-                .guarded();
+        GuardedRequest request = new GuardedRequest(
+                catalog,
+                id,
+                payers,
+                Optional.of(transfers.get(0)),
+                intent(places -> new GroupTransfer(legs(transfers, places), isAwaited, false)));
+        return request.spread(first -> partitions ->
+                new RemotePayers(transfers, routes, partitions).await().then(() -> request.begin(partitions, first)));
     }
 
     Verb.Intent<Wallets> ofHoldLegs(List<HoldLeg> legs) {
@@ -47,7 +48,9 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 payers,
                 group.routedBy(),
                 intent(places -> new HoldGroup(id, tenant(), placed(legs, places), isAwaited)));
-        return request.spread(first -> partitions -> fund(request, partitions, first));
+        return request.spread(first -> partitions -> new RemotePayers(group.spent(), routes, partitions)
+                .await()
+                .then(() -> fund(request, partitions, first)));
     }
 
     /** Finds the legs that fund others, then runs the request. */

@@ -45,7 +45,7 @@ record GuardedRequest(
     }
 
     /** The intent, which a group of several partitions runs as {@link #begin}. */
-    Verb.Intent<Wallets> guarded() {
+    private Verb.Intent<Wallets> guarded() {
         return spread(first -> partitions -> begin(partitions, first));
     }
 

@@ -92,7 +92,7 @@ final class HoldEndpoints {
                     new Verb.Submit<>(
                             WalletResults.CAPTURE,
                             List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                            request -> WalletFields.withReference(request).then(HoldEndpoints::capture))),
+                            request -> WalletEndpoints.referenced(request, HoldEndpoints::capture))),
             post(
                     134,
                     ONE + "/void",
@@ -128,12 +128,14 @@ final class HoldEndpoints {
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
-        return Read.good(new Verb.Intent<>(
-                route(request, target.from(), to), capture(request, target, to, false), Optional.of(places -> {
-                    int payer = places.of(target.from());
-                    int receiver = to.isEmpty() ? payer : places.of(to);
-                    return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
-                })));
+        return Read.good(CaptureGuard.guarded(
+                request,
+                new Verb.Intent<>(
+                        route(request, target.from(), to), capture(request, target, to, false), Optional.of(places -> {
+                            int payer = places.of(target.from());
+                            int receiver = to.isEmpty() ? payer : places.of(to);
+                            return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
+                        }))));
     }
 
     private static HoldCommand.CaptureHold capture(

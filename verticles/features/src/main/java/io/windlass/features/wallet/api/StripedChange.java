@@ -104,8 +104,8 @@ final class StripedChange implements Plan<Wallets> {
         }
         LockedStripes locked =
                 new LockedStripes(name, request.timeNanos() ^ command.toString().hashCode(), partitions);
-        return checked.then(() ->
-                locked.run(account -> Plan.<Wallets, Answer>done(check(account)).then(() -> change(partitions))));
+        return checked.then(() -> locked.run(
+                account -> account.readAtRest(partitions).map(this::check).then(() -> change(partitions))));
     }
 
     private Step<Wallets, Answer> change(int partitions) {

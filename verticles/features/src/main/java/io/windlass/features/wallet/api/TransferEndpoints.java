@@ -188,9 +188,10 @@ final class TransferEndpoints {
         String to = request.get(WalletFields.TO);
         Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
         Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
-        return WalletFields.withReference(request)
-                .then(valid -> transfer(valid, WalletFields.TRANSACTION_ID, from, to))
-                .then(plain -> Read.good(intent(request, plain.with(note.referenced(request)))));
+        return WalletEndpoints.referenced(
+                request,
+                valid -> transfer(valid, WalletFields.TRANSACTION_ID, from, to)
+                        .then(plain -> Read.good(intent(request, plain.with(note.referenced(request))))));
     }
 
     private static boolean mayMove(Request request) {

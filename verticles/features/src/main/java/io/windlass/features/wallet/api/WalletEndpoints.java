@@ -1,5 +1,7 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.AwaitFormat;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -45,5 +47,12 @@ public final class WalletEndpoints {
     /** Stands for a request whose command older nodes would misread. */
     static Read<Verb.Intent<Wallets>> tooNew(Request request) {
         return Read.good(new Verb.Intent<>(Route.at(0), new AwaitFormat(request.tenant())));
+    }
+
+    /** Reads a request, unless it has a reference that some node could not read. */
+    static Read<Verb.Intent<Wallets>> referenced(Request request, Verb.Reader<Verb.Intent<Wallets>> reader) {
+        return request.find(WalletFields.REFERENCE).isEmpty() || request.writes(ArchivalCommand.FORMAT)
+                ? reader.read(request)
+                : tooNew(request);
     }
 }

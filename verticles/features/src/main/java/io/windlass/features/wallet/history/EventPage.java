@@ -51,6 +51,16 @@ public final class EventPage implements Plan<Wallets> {
     public record Search(long fromNanos, long toNanos, Optional<Id128> transactionId, int rounds) {
         private static final Search ALL = new Search(0, Long.MAX_VALUE, Optional.empty(), 1);
 
+        /** The last sequence before the start time. */
+        long before(LoggedEvents<Wallets> log) {
+            return fromNanos == 0 ? 0 : log.until(fromNanos - 1);
+        }
+
+        /** The last sequence before the end time. */
+        long last(LoggedEvents<Wallets> log) {
+            return toNanos == Long.MAX_VALUE ? Long.MAX_VALUE : log.until(toNanos - 1);
+        }
+
         /** Sorts out events on the worker that reads the log. */
         boolean mayMatch(Event<Wallets> event) {
             return transactionId.isEmpty()

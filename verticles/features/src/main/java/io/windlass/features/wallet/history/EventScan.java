@@ -20,7 +20,7 @@ import java.util.function.IntPredicate;
 record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
         implements Lookup<Wallets, EventScan.Part> {
     /** The maximum number of events scanned per page and partition. */
-    private static final int SKIPPED_MAX = 200_000;
+    static final int SKIPPED_MAX = 200_000;
 
     /**
      * The result of one partition.
@@ -120,9 +120,8 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
     private Function<Wallets, Finding<Wallets>> read(
             Consumer<Part> own, LoggedEvents<Wallets> log, Optional<WalletAccount> account, long after, long end) {
         List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
-        EventPage.Search search = form.search();
-        long first = search.fromNanos() == 0 ? after : Math.max(after, log.until(search.fromNanos() - 1));
-        long last = search.toNanos() == Long.MAX_VALUE ? end : Math.min(end, log.until(search.toNanos() - 1));
+        long first = Math.max(after, form.search().before(log));
+        long last = Math.min(end, form.search().last(log));
         long next = first >= last
                 ? last + 1
                 : account.map(one -> follow(new AccountTrail(log, one), first, last, found))

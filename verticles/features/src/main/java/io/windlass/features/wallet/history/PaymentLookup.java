@@ -28,23 +28,21 @@ import java.util.stream.Stream;
 
 /**
  * Finds the payments of one partition by reference, or else by id, and reads only their events. An id counts for its
- * payer, so it is tried with each account; a second index of all ids would slow down every transfer.
+ * payer, so it is tried with each account; a second index of all ids would slow down every transfer. Earlier
+ * formats have no {@link PaymentIndex}, so their part of the log is scanned for the id.
  */
-record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id, EventCursor place, int limit)
+record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search search, EventCursor place, int limit)
         implements Lookup<Wallets, PaymentLookup.Part> {
     /** The accounts that are tried before other work gets its turn. */
     private static final int ACCOUNTS_MAX = 4_096;
 
+    private static final int SCAN_BATCH = 256;
+
     /** A payment, and the event that gives it its place in the pages. */
     record Hit(Moment place, Transaction payment) {}
 
-    /**
-     * See {@link EventScan.Part}.
-     *
-     * @param isKnown whether any event has the id, on whichever page
-     * @param indexedAfter an event after which the log has format 4
-     */
-    record Part(int partition, List<Hit> hits, long next, long end, boolean isKnown, long indexedAfter) {}
+    /** See {@link EventScan.Part}. */
+    record Part(int partition, List<Hit> hits, long next, long end) {}
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
@@ -52,7 +50,8 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
         if (refusal.isPresent()) {
             return new Finding.Found<>(refusal.get());
         }
-        Walk walk = new Walk(now, own);
+        Walk walk =
+                new Walk(now, reference.isPresent() ? 0 : state.checkpoints().since(), own);
         walk.addListed(state);
         return walk.tryAccounts(state, reference.isPresent() ? 0 : state.accountCount());
     }
@@ -62,24 +61,27 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
         private final long after;
         private final long end;
         private final Consumer<Part> own;
-        private boolean isKnown;
+
+        /** The last event that may have an earlier format. */
+        private final long unindexed;
 
         /** The sequence of each payment's event or claim, by its place. One beyond the limit begins the next page. */
         private final SortedMap<Long, Long> found = new TreeMap<>();
 
-        Walk(Moment now, Consumer<Part> own) {
+        Walk(Moment now, long unindexed, Consumer<Part> own) {
             this.after = place.after(now);
             this.end = place.end(now);
+            this.unindexed = Math.min(end, unindexed);
             this.own = own;
         }
 
         void addListed(Wallets state) {
             Id128 name = reference
                     .map(text -> PaymentIndex.ofReference(tenant, text))
-                    .orElseGet(() -> PaymentIndex.ofId(tenant, id.orElseThrow()));
+                    .orElseGet(() ->
+                            PaymentIndex.ofId(tenant, search.transactionId().orElseThrow()));
             long first = state.lists().sizeAt(name, after - 1);
             long last = Math.min(first + limit, state.lists().size(name) - 1);
-            isKnown = last >= 0;
             RowNotFetchedException.readEach(
                     LongStream.rangeClosed(first, last).boxed().toList(), index -> {
                         AgeingLists.Entry entry =
@@ -94,7 +96,7 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
             long rest = Math.max(0, last - ACCOUNTS_MAX);
             RowNotFetchedException.readEach(
                     LongStream.rangeClosed(rest + 1, last).boxed().toList(), number -> tryAccount(state, number));
-            return new Finding.Traced<>(log -> rest == 0 ? read(log) : rows -> tryAccounts(rows, rest));
+            return new Finding.Traced<>(log -> rest == 0 ? read(log, scan(log)) : rows -> tryAccounts(rows, rest));
         }
 
         private boolean tryAccount(Wallets state, long number) {
@@ -110,7 +112,7 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
         }
 
         private boolean tryScope(Wallets state, Id128 scope) {
-            long sequence = state.lookUp(scope, id.orElseThrow());
+            long sequence = state.lookUp(scope, search.transactionId().orElseThrow());
             return add(sequence, sequence);
         }
 
@@ -122,16 +124,32 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
                     found.remove(found.lastKey());
                 }
             }
-            isKnown |= sequence != 0;
             return sequence != 0;
         }
 
-        /** Reads the events; a second round follows the claims of captures. */
-        private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log) {
-            long next = found.size() > limit ? found.lastKey() : end + 1;
+        /** Adds the unindexed events with the id; returns the sequence before which the search is complete. */
+        private long scan(LoggedEvents<Wallets> log) {
+            long first = 1 + Math.max(after, search.before(log));
+            long last = Math.min(unindexed, search.last(log));
+            long next = first;
+            while (next <= last && next - first < EventScan.SKIPPED_MAX) {
+                next = log.readOn(next, SCAN_BATCH, type -> false, logged -> {
+                    long at = logged.moment().sequence();
+                    if (at <= last && !found.containsKey(at) && search.mayMatch(logged.event())) {
+                        add(at, at);
+                    }
+                });
+            }
+            return next <= last ? next : end + 1;
+        }
+
+        /** Reads the events before {@code stop}; a second round follows the claims of captures. */
+        private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log, long stop) {
+            long next = found.size() > limit ? Math.min(stop, found.lastKey()) : stop;
             Map<Moment, LoggedEvents.Logged<Wallets>> events = new HashMap<>();
             found.headMap(next).forEach((at, sequence) -> {
-                if (sequence <= end) {
+                // The scan gives an unindexed payment the place of its outcome.
+                if (sequence <= end && (sequence > unindexed || sequence.equals(at))) {
                     events.put(log.moment(at), log.at(sequence).orElseThrow());
                 }
             });
@@ -146,16 +164,8 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
                     return found.get(at.sequence()) != logged.moment().sequence();
                 });
                 return followed.contains(true)
-                        ? new Finding.Traced<>(this::read)
-                        : Lookup.done(
-                                own,
-                                new Part(
-                                        partition,
-                                        hits,
-                                        next,
-                                        end,
-                                        isKnown,
-                                        Math.min(end, state.checkpoints().since())));
+                        ? new Finding.Traced<>(again -> read(again, stop))
+                        : Lookup.done(own, new Part(partition, hits, next, end));
             };
         }
     }
@@ -175,7 +185,8 @@ record PaymentLookup(int tenant, Optional<String> reference, Optional<Id128> id,
                 ? Optional.of(Transaction.ofTransfer(single, state, logged.moment()))
                 : Transaction.of(logged.event(), state, logged.moment());
         // The id of a hold leads to the group that has placed it, which has another id.
-        return payment.filter(
-                one -> id.map(one.head().transfer().id().value()::equals).orElse(true));
+        return payment.filter(one -> search.transactionId()
+                .map(one.head().transfer().id().value()::equals)
+                .orElse(true));
     }
 }

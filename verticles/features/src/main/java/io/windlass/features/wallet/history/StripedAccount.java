@@ -1,24 +1,24 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.AccountDocument;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Stripe;
+import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** An account with its stripes in all partitions. */
@@ -104,17 +104,23 @@ public final class StripedAccount {
         return account.shown(sum().funds(), Optional.of(count));
     }
 
-    /** The money that accounts can spend, which only for customers has a limit; {@code names} by partition. */
-    public static Step<Wallets, Map<Id128, Long>> spendable(Map<Integer, List<Id128>> names) {
-        return Plan.readEach(
-                        names.keySet().stream().mapToInt(index -> index), index -> new FindStripes(names.get(index)))
-                .map(found -> found.stream()
-                        .flatMap(List::stream)
-                        .flatMap(part -> part.flatMap(Part::home).stream())
-                        .collect(Collectors.toMap(
-                                one -> one.profile().name(),
-                                one -> one.profile().kind() == AccountKind.CUSTOMER
-                                        ? one.standing().available()
-                                        : Long.MAX_VALUE)));
+    /** Reads a locked account again, or refuses while a group that began before the locks may still change it. */
+    public Step<Wallets, StripedAccount> readAtRest(int partitions) {
+        Id128 name = home.orElseThrow().profile().name();
+        return Plan.readAll(
+                        partitions,
+                        new FindOpenGroups(name, sum().sum(Balances::incoming).signum() > 0))
+                .then(open -> open.contains(true) ? Plan.refuse(Unavailable.IN_FLIGHT) : read(name, partitions));
+    }
+
+    /** {@code hasIncoming} tells whether a hold may have the account as its receiver. */
+    private record FindOpenGroups(Id128 name, boolean hasIncoming) implements RowLookup<Wallets, Boolean> {
+        @Override
+        public Boolean read(Wallets state, Moment now) {
+            return TccGroups.of(state).involves(name)
+                    || Holds.of(state)
+                            .openGroups()
+                            .anyMatch(group -> group.names(name) || (hasIncoming && group.endsHolds()));
+        }
     }
 }

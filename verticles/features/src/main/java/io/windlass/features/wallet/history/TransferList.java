@@ -12,6 +12,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
@@ -47,7 +48,7 @@ public final class TransferList {
 
     private TransferList() {}
 
-    public static Read<EventPage> read(Request request) {
+    public static Read<Plan<Wallets>> read(Request request) {
         long from = request.find(HistoryFields.FROM).orElse(0L);
         long to = request.find(HistoryFields.TO).orElse(Long.MAX_VALUE);
         if (from >= to) {
@@ -65,14 +66,12 @@ public final class TransferList {
         EventCursor first = EventCursor.of(request, new EventCursor(EventCut.BEGINNING, Optional.empty()));
         if (!isKeyed || !request.writes(ArchivalCommand.FORMAT)) {
             return reference.isPresent()
-                    ? WalletFields.tooNew(REFERENCE)
+                    ? Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW))
                     : Read.good(new EventPage(tenant, first, limit, form));
         }
-        EventPage.PartReader reader =
-                (place, partitions) -> Plan.readAll(partitions, new PaymentLookup(tenant, reference, id, place, limit))
-                        .then(parts -> reference.isPresent() || parts.stream().anyMatch(PaymentLookup.Part::isKnown)
-                                ? rows(parts, form, place, tenant)
-                                : scanOlder(parts, new EventScan(tenant, place, limit, form)));
+        EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
+                        partitions, new PaymentLookup(tenant, reference, form.search, place, limit))
+                .then(parts -> rows(parts, form, place, tenant));
         return Read.good(new EventPage(tenant, first, limit, form, reader));
     }
 
@@ -85,16 +84,6 @@ public final class TransferList {
                     hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
                     return new EventScan.Part(part.partition(), rows, part.next(), part.end());
                 }));
-    }
-
-    /** Earlier formats have no {@link PaymentIndex}, so an unknown id may still be in their part of the log. */
-    private static Plan.Step<Wallets, List<EventScan.Part>> scanOlder(List<PaymentLookup.Part> parts, EventScan scan) {
-        EventCut end = EventCut.BEGINNING;
-        for (PaymentLookup.Part part : parts) {
-            end = end.with(part.partition(), part.indexedAfter());
-        }
-        EventCursor older = new EventCursor(scan.place().after(), Optional.of(end));
-        return Plan.readAll(parts.size(), new EventScan(scan.tenant(), older, scan.limit(), scan.form()));
     }
 
     private static Plan.Step<Wallets, List<PaymentLookup.Hit>> withLegs(PaymentLookup.Part part, int first) {

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  */
 public record WantedPayment(
         Request request, String from, CommandId id, Optional<String> to, Optional<String> hold, Optional<String> kind) {
-    private static final String TRANSFER = "transfer";
+    public static final String TRANSFER = "transfer";
     private static final String CAPTURE = "capture";
 
     /** Chooses between a capture and a transfer or group with the same id. */
@@ -44,7 +44,7 @@ public record WantedPayment(
             WalletFields.CAPTURED_QUERY,
             KIND_QUERY);
 
-    static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
+    public static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
     static final Answer SEVERAL_RECEIVERS =
             invalid(WalletFields.TO, "the striped account has paid several accounts under this id");
     static final Answer SEVERAL_HOLDS =

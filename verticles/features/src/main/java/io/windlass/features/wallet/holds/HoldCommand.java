@@ -185,6 +185,11 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
         }
 
         @Override
+        public boolean isAlwaysPlanned() {
+            return true;
+        }
+
+        @Override
         public long touch(Wallets state) {
             Id128 payer = Wallets.name(target.tenant(), target.from());
             return HoldCommand.super.touch(state)

@@ -239,4 +239,9 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     public boolean needsBusyHold(Wallets state) {
         return legs.stream().anyMatch(leg -> Holds.of(state).isBusy(leg.holdKey(tenant)));
     }
+
+    /** Whether it captures or voids, and so may change a receiver that no leg names. */
+    public boolean endsHolds() {
+        return legs.stream().anyMatch(leg -> leg.op() == HoldLeg.Op.CAPTURE || leg.op() == HoldLeg.Op.VOID);
+    }
 }

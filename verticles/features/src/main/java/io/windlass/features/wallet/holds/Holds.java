@@ -20,6 +20,8 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The open holds of a partition. An ended hold leaves a decided id that points to its last event
@@ -267,5 +269,11 @@ public final class Holds {
         return hold.isAcross()
                 ? wallets.channels().delivery(ChannelAddress.of(hold.partition(), Crossings.SYSTEM))
                 : () -> true;
+    }
+
+    /** The unfinished groups that are coordinated here. Reads committed rows only. */
+    public Stream<HoldGroup> openGroups() {
+        return IntStream.range(0, (int) holdGroups.count())
+                .mapToObj(row -> holdGroups.at(row).group());
     }
 }

@@ -4,7 +4,6 @@ import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -114,20 +113,6 @@ public final class WalletFields {
             Stream.concat(OF_TRANSFER.stream(), Stream.of(VALUE_DATE)).toList();
 
     private WalletFields() {}
-
-    /** Refuses a {@link #REFERENCE} while some node could not read it. */
-    public static Read<Request> withReference(Request request) {
-        return request.find(REFERENCE).isEmpty() || request.writes(ArchivalCommand.FORMAT)
-                ? Read.good(request)
-                : tooNew(REFERENCE);
-    }
-
-    public static <T> Read<T> tooNew(Field<?> field) {
-        return Read.bad(
-                FieldType.INVALID_FIELD,
-                field.name(),
-                field.name() + " needs the new format: finish the upgrade with POST /v1/cluster/format");
-    }
 
     /** The id of a request that moves or reserves money. */
     public static Field<String> id(String example) {

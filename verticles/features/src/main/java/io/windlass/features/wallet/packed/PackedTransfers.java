@@ -5,6 +5,7 @@ import static io.windlass.base.wire.LittleEndian.u64;
 import static io.windlass.base.wire.LittleEndian.u8;
 
 import io.windlass.base.layout.TransferLayout;
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
@@ -21,6 +22,8 @@ import io.windlass.features.wallet.runs.Voucher;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.PlannedCommands;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
@@ -39,7 +42,7 @@ import java.util.Optional;
  *
  * <p>{@code op} is 1, the flag 4 chooses TC/C, and everything behind the flags is 0.
  */
-final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems {
+final class PackedTransfers extends PackedBytes<Wallets> implements PlannedCommands<Wallets>, Chains.Batch {
 
     /** The estimated memory per command, including its result. */
     private static final int COMMAND_BYTES = 128;
@@ -51,6 +54,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
     private final TransferResults results;
 
     private Payees payees = NO_PAYEES;
+    private int[] rounds = {};
 
     /** The items that were answered before they were routed. */
     private final BitSet refused = new BitSet();
@@ -70,7 +74,37 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
     }
 
     @Override
-    public StripedItems striped(int partitions) {
+    public Optional<Plan<Wallets>> before(int partitions, int first) {
+        return new Chains(this, caller().tenant(), partitions)
+                .after(striped(partitions).plan(first, this::refuse), found -> rounds = found);
+    }
+
+    @Override
+    public int round(int index) {
+        return rounds.length == 0 ? 0 : rounds[index];
+    }
+
+    @Override
+    public int home(int index, int partitions) {
+        return partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
+    }
+
+    @Override
+    public Id128 payer(int index) {
+        return new Id128(0, word(index, TransferLayout.DEBIT_AT));
+    }
+
+    @Override
+    public Id128 payee(int index) {
+        return new Id128(0, word(index, TransferLayout.CREDIT_AT));
+    }
+
+    @Override
+    public long amount(int index) {
+        return word(index, TransferLayout.AMOUNT_AT);
+    }
+
+    private StripedItems striped(int partitions) {
         StripedItems striped = new StripedItems(caller().tenant());
         for (int index = 0; index < count(); index++) {
             if (isStriped(index, TransferLayout.DEBIT_AT)
@@ -90,8 +124,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         return striped;
     }
 
-    @Override
-    public void refuse(Answer answer, int index) {
+    private void refuse(Answer answer, int index) {
         results.answered(index, answer, false);
         refused.set(index);
     }
@@ -131,7 +164,9 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
 
     @Override
     public int reads(int index, int partitions) {
-        return isAcross(index) ? partitionOf(word(index, TransferLayout.CREDIT_AT), partitions) : NOBODY;
+        return isAcross(index) && !payees.isRead(index)
+                ? partitionOf(word(index, TransferLayout.CREDIT_AT), partitions)
+                : NOBODY;
     }
 
     @Override

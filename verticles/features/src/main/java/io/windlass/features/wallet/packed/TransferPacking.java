@@ -7,11 +7,13 @@ import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.legacy.AwaitFormat;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.endpoint.Packing;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.packed.ItemTexts;
 import io.windlass.kernel.packed.PackedItems;
@@ -40,7 +42,9 @@ public final class TransferPacking implements Packing<Wallets> {
     private final int tenant;
     private final Catalog catalog;
     private final ItemTexts texts;
-    private final WrittenTransfers transfers;
+    private final ItemOutcomes outcomes;
+    private final TransferWords transfers;
+    private final WrittenTransfers packed;
     private final Sha256 sha256 = new Sha256();
     private String code = "";
     private Optional<Currency> currency = Optional.empty();
@@ -49,7 +53,9 @@ public final class TransferPacking implements Packing<Wallets> {
         this.tenant = around.tenant();
         this.catalog = around.shared(Catalog.class);
         this.texts = texts;
-        this.transfers = new WrittenTransfers(tenant, catalog, texts, outcomes);
+        this.outcomes = outcomes;
+        this.transfers = new TransferWords(tenant, texts, outcomes.capacity());
+        this.packed = new WrittenTransfers(transfers, catalog, outcomes);
     }
 
     @Override
@@ -129,7 +135,12 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public void add(Verb.Intent<Wallets> intent) {
-        transfers.add(intent);
+        if (intent.command() instanceof AwaitFormat) {
+            outcomes.answered(transfers.count(), FormatFeature.TOO_NEW, false);
+            transfers.skip();
+        } else {
+            transfers.add(intent);
+        }
     }
 
     @Override
@@ -139,6 +150,6 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public PackedItems<Wallets> packed() {
-        return transfers;
+        return packed;
     }
 }

@@ -8,6 +8,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The open groups that this partition coordinates, and its branches of those that others do. */
 public final class TccGroups {
@@ -86,5 +87,15 @@ public final class TccGroups {
 
     public boolean hasBranches() {
         return branches.count() > 0;
+    }
+
+    /** Whether an open group or a branch has the account. Reads committed rows only. */
+    public boolean involves(Id128 account) {
+        return IntStream.range(0, (int) groups.count())
+                        .anyMatch(row -> groups.at(row).group().names(account))
+                || IntStream.range(0, (int) branches.count())
+                        .mapToObj(branches::at)
+                        .flatMap(branch -> branch.shares().stream())
+                        .anyMatch(share -> share.account().equals(account));
     }
 }

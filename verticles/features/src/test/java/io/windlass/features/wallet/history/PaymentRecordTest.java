@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.format.FormatFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,6 +97,12 @@ class PaymentRecordTest {
     }
 
     @Test
+    void theIndexFindsWhatAScanFinds() {
+        beginIndex();
+        aReferenceAndAnIdFindEveryKindOfPaymentOnPagesOfAnySize();
+    }
+
+    @Test
     void aReferenceAndAnIdFindEveryKindOfPaymentOnPagesOfAnySize() {
         for (String hold : List.of("h1", "h2", "h3")) {
             hold(hold);
@@ -135,16 +144,69 @@ class PaymentRecordTest {
         has(wallet.call("GET /v1/transfers", Map.of("transaction_id", "old")), "source-not-found");
     }
 
+    @Test
+    void paymentsOfAnEarlierFormatThatShareAnIdWithNewOnesAreFoundOnce() {
+        List.of("h1", "h2", "h3").forEach(this::hold);
+        wallet.crossInRuns(false).transfer("x", "nobody", BUYER, "0.20");
+        List.of("h1", "h2", "h3").forEach(hold -> captureAlone(hold, "x"));
+        wallet.crossInRuns(true);
+        beginIndex();
+        wallet.transfer("x", SHOP, BUYER, "0.30");
+        wallet.carryAll();
+        for (String limit : List.of("1", "100")) {
+            assertEquals(
+                    List.of("0.10", "0.10", "0.10", "0.20", "0.30"),
+                    listed(Map.of("transaction_id", "x", "limit", limit), "amount"));
+        }
+    }
+
+    @Test
+    void aCaptureLegOfFormat3BlocksOnlyTheSameCapture() {
+        for (int partitions : List.of(1, 4)) {
+            for (String first : List.of(BUYER, COURIER)) {
+                PartitionedWallet old =
+                        new PartitionedWallet(partitions).funded().crossInRuns(false);
+                List.of("h", "other").forEach(id -> old.hold(id, BUYER, SHOP, "1.00"));
+                old.carryAll();
+                var leg = Map.of("op", "capture", "hold_id", "h", "from_account", BUYER, "amount", "0.10");
+                has(old.finish("g", transfer(first, SHOP, "1.00"), leg), "SUCCEEDED");
+                old.crossInRuns(true).transfer("t", BUYER, "bank", "1.00");
+                has(old.onHold("capture", "h", BUYER, "g", "amount", "0.10"), "idempotency-mismatch");
+                for (String id : List.of("new", "g", "t", "other")) {
+                    has(old.onHold("capture", "other", BUYER, id, "amount", "0.10"), "SUCCEEDED");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aReferenceWaitsForTheEndOfAnUpgrade() {
+        wallet.readInFormat(3);
+        String later = JsonText.of(FormatFeature.TOO_NEW);
+        assertEquals(later, wallet.transfer("t", BUYER, SHOP, "1.00", "reference", "o"));
+        assertEquals(later, wallet.onHold("capture", "h", BUYER, "c", "reference", "o"));
+        assertEquals(later, wallet.call("GET /v1/transfers", Map.of("reference", "o")));
+    }
+
+    private void beginIndex() {
+        IntStream.rangeClosed(1, 4)
+                .forEach(partition -> wallet.submit(partition, new ArchivalCommand.BeginCheckpoints()));
+    }
+
     private List<String> amounts(Map<String, Object> query) {
-        List<String> amounts = new ArrayList<>();
+        assertTrue(listed(query, "reference").stream().allMatch("o"::equals));
+        return listed(query, "amount");
+    }
+
+    private List<String> listed(Map<String, Object> query, String member) {
+        List<String> values = new ArrayList<>();
         Map<String, Object> fields = new HashMap<>(query);
         do {
             Map<String, Object> page = read("GET /v1/transfers", fields);
-            assertTrue(column(page.get("transfers"), "reference").stream().allMatch("o"::equals), page::toString);
-            amounts.addAll(column(page.get("transfers"), "amount"));
+            values.addAll(column(page.get("transfers"), member));
             fields.put("cursor", page.get("next_cursor"));
         } while (fields.get("cursor") != null);
-        return amounts.stream().sorted().toList();
+        return values.stream().sorted().toList();
     }
 
     private List<String> kinds(String account) {

@@ -1,0 +1,200 @@
+package io.windlass.features.wallet.packed;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.LocalTransfer;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.packed.ItemTexts;
+import io.windlass.kernel.packed.PackedItems;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.CommandId;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The transfers of a JSON batch, which name accounts by id: words, and a {@linkplain LocalTransfer tail} for texts. A
+ * transfer from the general reader also keeps its command record, which routes it.
+ *
+ * <pre>
+ *   0 name of from        2 name of to          4 id          6 amount
+ *   7 partition 32 | kind 16 | currency 16      8 handle of from   9 handle of to
+ *   10 end of the tail, which begins at the end of the one before
+ * </pre>
+ *
+ * <p>The partition is that of the destination, if it is another one; a record then has {@link PackedItems#SEVERAL}.
+ *
+ * <p>The partition caches the handles between prefetching and deciding, and uses one only if its
+ * account has the expected name.
+ */
+final class TransferWords {
+    private static final int WORDS = 11;
+    static final int FROM = 0;
+    static final int TO = 2;
+    static final int ID = 4;
+    static final int AMOUNT = 6;
+    private static final int KIND = 7;
+    static final int FROM_HANDLE = 8;
+    static final int TO_HANDLE = 9;
+    private static final int TAIL_END = 10;
+    private static final int CURRENCY_MASK = 0xFFFF;
+    private static final int KIND_SHIFT = 16;
+    private static final int KIND_MASK = 0xFFFF;
+    private static final int PARTITION_SHIFT = 32;
+    static final int NOTHING = 0;
+    static final int RECORD = 1;
+    private static final int UUID = 2;
+    private static final int TEXT = 3;
+
+    final int tenant;
+    private final ItemTexts texts;
+    final Map<Integer, Verb.Intent<Wallets>> records = new HashMap<>();
+    final Sink tails = new Sink(0);
+    private long[] words;
+    private int count;
+
+    TransferWords(int tenant, ItemTexts texts, int capacity) {
+        this.tenant = tenant;
+        this.texts = texts;
+        this.words = new long[capacity * WORDS];
+    }
+
+    int count() {
+        return count;
+    }
+
+    void add(CommandId id, Id128 from, Id128 to, long amount, int currency, Note note) {
+        pack(id.isUuid() ? UUID : TEXT, id, from, to, amount, currency);
+        if (note.isEmpty()) {
+            LocalTransfer.writeTail(id, tails);
+        } else {
+            LocalTransfer.writeTail(withoutNote(count - 1).with(note), tails);
+        }
+        endTail();
+    }
+
+    void add(Verb.Intent<Wallets> intent) {
+        records.put(count, intent);
+        Transfer transfer =
+                intent.command() instanceof NotedTransfer noted ? noted.transfer() : (Transfer) intent.command();
+        pack(
+                RECORD,
+                transfer.id(),
+                transfer.from().name(),
+                transfer.to().name(),
+                transfer.amount(),
+                transfer.currency());
+        if (transfer.note().isEmpty()) {
+            LocalTransfer.writeTail(transfer.id(), tails);
+        } else {
+            LocalTransfer.writeTail(transfer, tails);
+        }
+        endTail();
+    }
+
+    private void pack(int kind, CommandId id, Id128 from, Id128 to, long amount, int currency) {
+        int at = next(kind);
+        set(at + FROM, from);
+        set(at + TO, to);
+        set(at + ID, id.value());
+        words[at + AMOUNT] = amount;
+        words[at + KIND] |= currency;
+    }
+
+    private void endTail() {
+        words[(count - 1) * WORDS + TAIL_END] = tails.length();
+    }
+
+    int tailStart(int index) {
+        return index == 0 ? 0 : tailEnd(index - 1);
+    }
+
+    int tailEnd(int index) {
+        return (int) word(index, TAIL_END);
+    }
+
+    void skip() {
+        next(NOTHING);
+        endTail();
+    }
+
+    private int next(int kind) {
+        int at = count * WORDS;
+        if (at == words.length) {
+            words = Arrays.copyOf(words, at * 2);
+        }
+        words[at + KIND] = (long) kind << KIND_SHIFT;
+        count++;
+        return at;
+    }
+
+    private void set(int at, Id128 value) {
+        words[at] = value.high();
+        words[at + 1] = value.low();
+    }
+
+    void crossTo(int index, int partition) {
+        words[index * WORDS + KIND] |= (long) partition << PARTITION_SHIFT;
+    }
+
+    void keepHandles(int index, long from, long to) {
+        words[index * WORDS + FROM_HANDLE] = from;
+        words[index * WORDS + TO_HANDLE] = to;
+    }
+
+    Transfer transfer(int index) {
+        return LocalTransfer.withNote(withoutNote(index), tails.array(), tailStart(index), tailEnd(index));
+    }
+
+    Transfer withoutNote(int index) {
+        return new Transfer(
+                id(index),
+                tenant,
+                new AccountId(from(index), pair(index, FROM)),
+                new AccountId(to(index), pair(index, TO)),
+                word(index, AMOUNT),
+                currency(index));
+    }
+
+    Command<Wallets> record(int index) {
+        return records.get(index).command();
+    }
+
+    CommandId id(int index) {
+        String text = kind(index) == TEXT ? texts.text(index, TransferPacking.ID) : "";
+        return new CommandId(pair(index, ID), text);
+    }
+
+    String from(int index) {
+        return texts.text(index, TransferPacking.FROM);
+    }
+
+    String to(int index) {
+        return texts.text(index, TransferPacking.TO);
+    }
+
+    int kind(int index) {
+        return (int) (word(index, KIND) >>> KIND_SHIFT) & KIND_MASK;
+    }
+
+    int partition(int index) {
+        return (int) (word(index, KIND) >>> PARTITION_SHIFT);
+    }
+
+    int currency(int index) {
+        return (int) word(index, KIND) & CURRENCY_MASK;
+    }
+
+    Id128 pair(int index, int at) {
+        return new Id128(word(index, at), word(index, at + 1));
+    }
+
+    long word(int index, int at) {
+        return words[index * WORDS + at];
+    }
+}

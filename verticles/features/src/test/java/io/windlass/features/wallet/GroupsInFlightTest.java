@@ -1,0 +1,54 @@
+package io.windlass.features.wallet;
+
+import static io.windlass.features.wallet.PartitionedWallet.has;
+import static io.windlass.features.wallet.PartitionedWallet.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.contract.JsonText;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Requests meet groups whose messages have not moved yet. */
+class GroupsInFlightTest {
+    private static final String LATER = JsonText.of(Unavailable.IN_FLIGHT);
+
+    private final PartitionedWallet wallet = new PartitionedWallet().funded();
+
+    @Test
+    void aPayerElsewhereThatLacksOnlyMoneyInFlightLeavesTheIdFree() {
+        wallet.act(in(3), "freeze", "direction", "both");
+        wallet.hold("h", in(2), "", "1.00");
+        wallet.transfer("doomed", in(2), in(3), "9.00");
+        Object[] legs = {leg(in(1), in(4), "1.00"), leg(in(2), in(4), "9.00")};
+        assertEquals(LATER, wallet.group("g", legs));
+        has(wallet.finish("too-much", legs[0], leg(in(2), in(4), "9.01")), "insufficient-funds");
+
+        has(wallet.group("g", legs), "PENDING");
+        wallet.carry(1, 2);
+        has(wallet.group("g", legs), "PENDING");
+        has(wallet.finish("g", legs), "SUCCEEDED");
+    }
+
+    @Test
+    void ifVersionOfAStripedAccountIsRefusedWhileAGroupMayChangeIt() {
+        wallet.hold("h", in(2), "bank", "1.00");
+        var capture = Map.of("op", "capture", "hold_id", "h", "from_account", in(2));
+        for (Map<String, String> second : List.of(leg(in(2), "bank", "1.00"), capture)) {
+            wallet.group("g" + second.size(), leg(in(1), in(3), "1.00"), second);
+            assertEquals(LATER, changeBank());
+            wallet.carryAll();
+            has(changeBank(), "'metadata':{'a':'b'}");
+        }
+    }
+
+    private String changeBank() {
+        long version = Long.parseLong(wallet.read("bank", "").replaceAll(".*\"version\":([0-9]+).*", "$1"));
+        return wallet.act("bank", "metadata", "metadata", Map.of("a", "b"), "if_version", version);
+    }
+
+    private static Map<String, String> leg(String from, String to, String amount) {
+        return Map.of("from_account", from, "to_account", to, "amount", amount, "currency", "USD");
+    }
+}
