@@ -92,7 +92,6 @@ class FeatureContractTest {
      * partition; {@code HoldGroupTest}, {@code CaptureAcrossTest} and the simulation have them.
      */
     private static final Set<String> HELD = Set.of(
-            "HoldGroupMoved",
             "HoldGroupBegun",
             "HoldGroupEnded",
             "PartTried",
@@ -105,9 +104,6 @@ class FeatureContractTest {
     /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
     private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed", "Compacted");
 
-    /** These need a long history; {@code LookupCostTest} and {@code PaymentRecordTest} have them. */
-    private static final Set<String> ARCHIVAL = Set.of("CheckpointsBegun", "ReversalsArchived");
-
     /** Events of Kafka's transactions, which {@code TransactionsModelTest} meets and replays. */
     private static final Pattern TRANSACTIONAL =
             Pattern.compile("Transactions?(Initialized|Extended|Ended|Expired)|Markers.*"
@@ -116,7 +112,6 @@ class FeatureContractTest {
     /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
     private static final Set<String> OF_QUEUE = Set.of(
             "TopicPut",
-            "IncarnationBegun",
             "TopicsCopied",
             "CopiesConfirmed",
             "Extended",
@@ -144,8 +139,6 @@ class FeatureContractTest {
     private static final Map<String, String> OF_TESTS = Map.of(
             "MembersPurged",
             "RangeRemovalTest",
-            "SerialsTimed",
-            "SiteLossTest",
             "SharingExpired",
             "FriendshipModelTest",
             "Archived payment",
@@ -186,6 +179,7 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
         return forEach(COVERED, feature -> {
+            Set<String> scripted = ContractScripts.run(feature).eventsMet();
             Set<String> missing = FeatureContract.eventsNotMet(
                     feature,
                     RUNS,
@@ -194,7 +188,7 @@ class FeatureContractTest {
                             || OF_ACCESS.contains(name)
                             || STRIPED.contains(name)
                             || INDEXED.contains(name)
-                            || ARCHIVAL.contains(name)
+                            || scripted.contains(name)
                             || OF_QUEUE.contains(name)
                             || TRANSACTIONAL.matcher(name).matches()
                             || OF_FORMAT_2.contains(name)
@@ -219,14 +213,7 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(COVERED, feature -> {
-            ScriptedRun script = new ScriptedRun(feature);
-            if (feature.name().equals("keys")) {
-                endAKey(script);
-            } else if (feature.name().equals("wallet")) {
-                refundASale(script);
-            } else if (feature.name().equals("queue")) {
-                failABinaryMessage(script);
-            }
+            ScriptedRun script = ContractScripts.run(feature);
             Set<String> missing = FeatureContract.answersNotMet(
                     feature,
                     RUNS,
@@ -236,52 +223,6 @@ class FeatureContractTest {
                             || script.answersMet().contains(name));
             assertEquals(Set.of(), missing);
         });
-    }
-
-    private static void refundASale(ScriptedRun run) {
-        for (String account : List.of("a", "b")) {
-            run.call("PUT /v1/accounts/{account_id}", "account_id", account, "currency", "USD", "overdraft_limit", "1");
-        }
-        run.call(
-                "POST /v1/transfers",
-                "from_account",
-                "a",
-                "to_account",
-                "b",
-                "amount",
-                "1",
-                "currency",
-                "USD",
-                "transaction_id",
-                "t");
-        run.call(
-                "POST /v1/transfers/{transfer_id}/reverse",
-                "transfer_id",
-                "t",
-                "from_account",
-                "a",
-                "transaction_id",
-                "r");
-    }
-
-    private static void endAKey(ScriptedRun run) {
-        Object id = run.call("POST /v1/keys", "name", "shop", "grants", List.of("read"))
-                .get("key_id");
-        run.call("GET /v1/keys/{key_id}", "key_id", id);
-        run.call("POST /v1/keys/{key_id}/expire", "key_id", id, "expires_at", "2100-01-01T00:00:00Z");
-        run.call("GET /v1/keys/{key_id}", "key_id", id);
-        run.call("DELETE /v1/keys/{key_id}", "key_id", id);
-    }
-
-    private static void failABinaryMessage(ScriptedRun run) {
-        run.call("PUT /v1/topics/{topic}", "topic", "t", "max_deliveries", 1L, "config", Map.of("segment.ms", "60000"));
-        run.call("GET /v1/topics");
-        run.call("GET /v1/topics/{topic}", "topic", "t");
-        var binary = Map.of("value", "/w==", "encoding", "base64");
-        run.call("POST /v1/topics/{topic}/messages", "topic", "t", "messages", List.of(binary));
-        run.call("POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("t"));
-        run.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", List.of("t-0-0-1"));
-        run.call("GET /v1/topics/{topic}/dead-letters", "topic", "t");
     }
 
     /**

@@ -18,6 +18,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -132,9 +134,9 @@ class ReleasedDataIT {
             JsonNode now = kept.apply(path, http.get(path).json());
             JsonNode cursor = read.get(1).path("next_cursor");
             if (path.contains("/statement?") && cursor.isTextual()) {
-                // The cursor of a striped account has grown; the released one must lead to the same rows.
-                JsonNode grown = ((ObjectNode) now).replace("next_cursor", cursor);
-                assertEquals(rows(http, path, cursor), rows(http, path, grown), path);
+                JsonNode whole = now.get("next_cursor");
+                assertEquals(page(http, path, cursor), page(http, path, whole), path);
+                ((ObjectNode) now).put("next_cursor", withoutVersions(whole.asText()));
             }
             checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
         }
@@ -199,7 +201,14 @@ class ReleasedDataIT {
         return actual;
     }
 
-    private static JsonNode rows(Client http, String path, JsonNode cursor) {
-        return http.get(path + "&cursor=" + cursor.asText()).expect(200).json().get("rows");
+    /** Like an answer, the cursor of a statement may grow, and changes none of its 41 released bytes. */
+    private static String withoutVersions(String cursor) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(Arrays.copyOf(Base64.getUrlDecoder().decode(cursor), 41));
+    }
+
+    private static JsonNode page(Client http, String path, JsonNode cursor) {
+        return http.get(path + "&cursor=" + cursor.asText()).expect(200).json();
     }
 }

@@ -84,6 +84,7 @@ class ListsIT {
             addDefinitions(id);
             addOthers(id);
         }
+        addStuck();
         send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
         send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
         Await.untilAsserted(() -> http.get("/v1/webhooks/w1/deliveries").has("/deliveries/2/delivery_id", "1"));
@@ -100,12 +101,7 @@ class ListsIT {
         send("POST /v1/transfers", moved.formatted(id, "bank", "w1"));
         send("POST /v1/holds", moved.formatted(id, "w1", "bank"));
         send("PUT /v1/sellers/" + id, "{'name':'S','currency':'USD'}");
-        send(
-                "POST /v1/payments",
-                "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
-                        + id + "','seller_id':'w1','amount':'30.00','currency':'USD'}]}");
-        send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
-        Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
+        sell(id, "30.00");
         send(
                 "POST /v1/payments/" + id + "/refunds",
                 "{'refund_id':'%1$s','order_id':'%1$s','amount':'1'}".formatted(id));
@@ -117,6 +113,40 @@ class ListsIT {
                 "/v1/reconciliations?psp=sandbox",
                 "text/csv",
                 http.get("/sandbox/settlements").body());
+    }
+
+    /** Frozen accounts refuse the refunds of guests and the earnings of a seller. */
+    private static void addStuck() {
+        String frozen = "{'direction':'credit'}";
+        send("PUT /v1/hotels/x", "{'name':'X','currency':'USD'}");
+        send("PUT /v1/hotels/x/room-types/d", "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
+        send("PUT /v1/accounts/x", "{'currency':'USD','overdraft_limit':'99'}");
+        send("POST /v1/accounts/x/freeze", frozen);
+        send("POST /v1/accounts/payments:payable:w1/freeze", frozen);
+        for (int i = 1; i <= 3; i++) {
+            String stay = draft("x", "d");
+            send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'x'}");
+            Await.untilAsserted(() -> http.get("/v1/reservations/" + stay).has("/status", "PAID"));
+            send("POST /v1/reservations/" + stay + "/cancel", "{}");
+            sell("x" + i, i + "0.00");
+            send("POST /v1/orders/x" + i + "/delivered", "{}");
+        }
+    }
+
+    private static void sell(String id, String amount) {
+        send(
+                "POST /v1/payments",
+                "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
+                        + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}");
+        send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
+        Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
+    }
+
+    private static String draft(String hotel, String type) {
+        String body = "{'hotel_id':'%s','room_type':'%s','check_in':'%s','check_out':'%s',"
+                + "'guest':{'name':'A','email':'a@example.org'}}";
+        return send("POST /v1/reservations/draft", body.formatted(hotel, type, day, day.plusDays(1)))
+                .at("/reservation_id");
     }
 
     private static void addDefinitions(String id) {
@@ -137,10 +167,7 @@ class ListsIT {
     private static void addOthers(String id) {
         send("PUT /v1/users/w1/friends/f" + id, "{}");
         send("PUT /v1/hotels/w1/room-types/" + id, "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
-        send(
-                "POST /v1/reservations/draft",
-                "{'hotel_id':'w1','room_type':'w1','check_in':'" + day + "','check_out':'" + day.plusDays(1)
-                        + "','guest':{'name':'A','email':'a@example.org'}}");
+        draft("w1", "w1");
         send("PUT /v1/webhooks/" + id, "{'url':'" + http.base() + "/nowhere','events':['shop.opened']}");
         send("POST /v1/webhooks/announcements", "{'message_id':'" + id + "','event':'shop.opened','data':{}}");
         send("PUT /v1/topics/" + id, "{'partitions':2,'max_deliveries':1}");
@@ -162,11 +189,16 @@ class ListsIT {
         List<String> lists = paths.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(path -> parameters(path).contains("cursor"))
-                // Retries change the stuck items during a walk; the features walk those lists on their own clock.
-                .filter(path -> !path.endsWith("/stuck"))
                 .toList();
-        assertTrue(lists.size() >= 41, lists::toString);
-        assertAll(lists.stream().map(path -> () -> walk(path)));
+        assertTrue(lists.size() >= 43, lists::toString);
+        assertAll(lists.stream().map(path -> () -> {
+            if (path.endsWith("/stuck")) {
+                // An item is not stuck during its retry, so a walk that meets one starts again.
+                Await.untilAsserted(() -> walk(path));
+            } else {
+                walk(path);
+            }
+        }));
     }
 
     private static void walk(String path) {
@@ -297,12 +329,12 @@ class ListsIT {
     /** The members that name each item; the others may change during a walk. */
     private static List<String> items(JsonNode page) {
         return page.valueStream()
-                .filter(JsonNode::isArray)
+                .filter(member -> member.isArray() && !(page.has("payouts") && member.isEmpty()))
                 .limit(1)
                 .flatMap(JsonNode::valueStream)
                 .map(item -> item.propertyStream()
-                        .filter(member ->
-                                member.getKey().matches(".*id|name|user|topic|group|path|position|date|time|season"))
+                        .filter(member -> member.getKey()
+                                .matches(".*id|name|user|topic|group|path|position|date|time|season|amount"))
                         .toList()
                         .toString())
                 .toList();

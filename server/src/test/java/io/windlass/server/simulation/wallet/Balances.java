@@ -26,6 +26,9 @@ final class Balances {
     /** All versions of each account, oldest first. */
     private final Map<String, List<Account>> histories = new HashMap<>();
 
+    /** The money that each account had spent of a limit that was taken from it, and has not paid back. */
+    private final Map<Long, BigInteger> debts = new HashMap<>();
+
     private final Map<Integer, BigInteger> sums = new HashMap<>();
     private final Crossings crossings;
     private final Pledges pledges;
@@ -133,6 +136,10 @@ final class Balances {
         Violation.unless(before.state() != CLOSED, "I10: a closed account changes");
         BigInteger posted = BigInteger.valueOf(fact.posted());
         Violation.unless(posted.equals(before.posted()), "I5: no transfer, another balance");
+        debts.merge(
+                fact.handle(),
+                before.limit().subtract(BigInteger.valueOf(fact.limit())).max(BigInteger.ZERO),
+                BigInteger::add);
         put(before.with(fact.state(), fact.limit(), posted, sequence), false);
     }
 
@@ -311,9 +318,9 @@ final class Balances {
         if (Names.STRIPED.contains(account.id())) {
             crossings.stripes().changed(this, account);
         }
-        // A lowered limit may leave an account below the floor, where it must not sink further.
-        boolean low = account.available().signum() < 0
-                && account.posted().subtract(account.held()).compareTo(free) < 0;
+        BigInteger debt = account.available().negate().max(BigInteger.ZERO);
+        boolean low = debt.compareTo(debts.getOrDefault(account.handle(), BigInteger.ZERO)) > 0;
+        debts.put(account.handle(), debt);
         Violation.unless(!low || account.kind() != CUSTOMER, "I3: below the floor");
     }
 

@@ -6,9 +6,11 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Chosen requests, for the answers that random ones seldom reach. Each answer is held to its declaration. */
 public final class ScriptedRun {
@@ -16,7 +18,11 @@ public final class ScriptedRun {
     private final Set<String> answersMet = new TreeSet<>();
 
     public ScriptedRun(Feature<?> feature) {
-        this.feature = new CalledFeature<>(feature);
+        this(new CalledFeature<>(feature));
+    }
+
+    public ScriptedRun(CalledFeature<?> feature) {
+        this.feature = feature;
     }
 
     /** Makes a request that must be accepted, as {@link CalledFeature#call} does; returns the members of its answer. */
@@ -31,5 +37,21 @@ public final class ScriptedRun {
     /** The kinds of success and the optional members so far, named as {@link FeatureContract#answersNotMet} does. */
     public Set<String> answersMet() {
         return answersMet;
+    }
+
+    /** Advances time and runs the commands that become due. */
+    public void pass(Duration time) {
+        feature.pass(time);
+    }
+
+    /** Checks the replay of the log so far, and returns the names of its events. */
+    public Set<String> eventsMet() {
+        return eventsMet(feature.live());
+    }
+
+    private static <S> Set<String> eventsMet(LiveRun<S> live) {
+        live.commitAll();
+        FeatureContract.checkReplay(live.feature(), live, live.log().size() / 2);
+        return live.log().stream().map(entry -> live.type(entry).name()).collect(Collectors.toSet());
     }
 }

@@ -1,0 +1,159 @@
+package io.windlass.server;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.windlass.features.payment.PaymentFeature;
+import io.windlass.features.payment.state.Serials;
+import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.queue.topics.BeginIncarnation;
+import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.wallet.accounts.StripingCommand;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.webhooks.WebhookFeed;
+import io.windlass.features.webhooks.Webhooks;
+import io.windlass.features.webhooks.WebhooksFeature;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.ScriptedRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Requests that reach the events and answers which random ones miss. */
+final class ContractScripts {
+    private ContractScripts() {}
+
+    static ScriptedRun run(Feature<?> feature) {
+        if (feature instanceof PaymentFeature payments) {
+            var called = new CalledFeature<>(payments);
+            called.live().submit(new Serials.TimeSerials());
+            return new ScriptedRun(called);
+        }
+        if (feature instanceof QueueFeature queue) {
+            var called = new CalledFeature<>(queue);
+            ScriptedRun run = new ScriptedRun(called);
+            failABinaryMessage(run);
+            called.live().submit(new BeginIncarnation(1));
+            return run;
+        }
+        if (feature instanceof WalletFeature wallet) {
+            var called = new CalledFeature<>(wallet);
+            ScriptedRun run = new ScriptedRun(called);
+            refundSales(run);
+            captureInAGroup(run);
+            called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
+            return run;
+        }
+        if (feature instanceof WebhooksFeature webhooks) {
+            return deliverInBothFormats(new CalledFeature<>(webhooks));
+        }
+        ScriptedRun run = new ScriptedRun(feature);
+        if (feature.name().equals("keys")) {
+            endAKey(run);
+        }
+        return run;
+    }
+
+    private static ScriptedRun deliverInBothFormats(CalledFeature<Webhooks> called) {
+        ScriptedRun run = new ScriptedRun(called);
+        String hook = " /v1/webhooks/{webhook_id}";
+        for (String id : List.of("new", "old")) {
+            called.live().fallBack(id.equals("old"));
+            run.call("PUT" + hook, "webhook_id", id, "url", "http://127.0.0.1:9/", "events", List.of(id));
+            for (int i = 0; i < 5; i++) {
+                run.call("POST /v1/webhooks/announcements", "message_id", id + i, "event", id, "data", Map.of());
+            }
+            if (id.equals("new")) {
+                var log = called.live().log();
+                called.live()
+                        .ask(new WebhookFeed(0)
+                                .round(log.get(log.size() - 1).moment(), since -> fail("not of format 3")));
+            }
+            run.call("POST" + hook + "/deliveries/{delivery_id}/resend", "webhook_id", id, "delivery_id", "1");
+            for (int day = 0; day < 10; day++) {
+                run.call("GET" + hook + "/deliveries", "webhook_id", id);
+                run.call("GET" + hook + "/status", "webhook_id", id);
+                run.pass(Duration.ofDays(1));
+            }
+        }
+        return run;
+    }
+
+    private static void refundSales(ScriptedRun run) {
+        for (String account : List.of("a", "b")) {
+            run.call("PUT /v1/accounts/{account_id}", "account_id", account, "currency", "USD", "overdraft_limit", "9");
+        }
+        // Checkpoints and the archive of reversals begin only in a long history.
+        for (int i = 0; i < 1_001; i++) {
+            pay(run, "POST /v1/transfers", "t" + i);
+            run.call(
+                    "POST /v1/transfers/{transfer_id}/reverse",
+                    "transfer_id",
+                    "t" + i,
+                    "from_account",
+                    "a",
+                    "transaction_id",
+                    "r" + i);
+        }
+        run.pass(Duration.ofSeconds(1));
+    }
+
+    private static void captureInAGroup(ScriptedRun run) {
+        pay(run, "POST /v1/holds", "h");
+        var leg = Map.of("op", "capture", "hold_id", "h", "from_account", "a", "amount", "0.10");
+        run.call("POST /v1/transfers/group", "transaction_id", "g", "legs", List.of(leg, leg));
+    }
+
+    private static void pay(ScriptedRun run, String endpoint, String id) {
+        run.call(
+                endpoint,
+                "from_account",
+                "a",
+                "to_account",
+                "b",
+                "amount",
+                "1",
+                "currency",
+                "USD",
+                "transaction_id",
+                id);
+    }
+
+    private static void endAKey(ScriptedRun run) {
+        Object id = run.call("POST /v1/keys", "name", "shop", "grants", List.of("read"))
+                .get("key_id");
+        run.call("GET /v1/keys/{key_id}", "key_id", id);
+        run.call("POST /v1/keys/{key_id}/expire", "key_id", id, "expires_at", "2100-01-01T00:00:00Z");
+        run.call("GET /v1/keys/{key_id}", "key_id", id);
+        run.call("DELETE /v1/keys/{key_id}", "key_id", id);
+    }
+
+    private static void failABinaryMessage(ScriptedRun run) {
+        run.call(
+                "PUT /v1/topics/{topic}",
+                "topic",
+                "t",
+                "partitions",
+                1L,
+                "max_deliveries",
+                1L,
+                "config",
+                Map.of("segment.ms", "60000"));
+        run.call("GET /v1/topics");
+        run.call("GET /v1/topics/{topic}", "topic", "t");
+        var binary = Map.of("value", "/w==", "encoding", "base64");
+        run.call("POST /v1/topics/{topic}/messages", "topic", "t", "messages", List.of(binary, Map.of("key", "k")));
+        run.call("POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("t"));
+        run.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", List.of("t-0-0-1", "t-0-1-1"));
+        run.call("GET /v1/topics/{topic}/dead-letters", "topic", "t");
+        run.call(
+                "GET /v1/topics/{topic}/partitions/{partition}/messages",
+                "topic",
+                "t",
+                "partition",
+                "0",
+                "offset",
+                "0");
+        run.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
+    }
+}
