@@ -1,11 +1,8 @@
 package io.windlass.features.wallet.packed;
 
-import static io.windlass.base.wire.LittleEndian.u16;
-import static io.windlass.base.wire.LittleEndian.u64;
-import static io.windlass.base.wire.LittleEndian.u8;
-
 import io.windlass.base.layout.TransferLayout;
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
@@ -251,7 +248,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements PlannedComma
     }
 
     private boolean isTried(int index) {
-        return u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT) == TransferLayout.TCC;
+        return LittleEndian.u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT) == TransferLayout.TCC;
     }
 
     @Override
@@ -314,15 +311,17 @@ final class PackedTransfers extends PackedBytes<Wallets> implements PlannedComma
     /** Whether the item is a plain transfer with no flags or optional fields. */
     private boolean isPlain(int index) {
         int at = index * TransferLayout.BYTES;
-        return u8(bytes(), at + TransferLayout.OP_AT) == TransferLayout.TRANSFER
-                && (u8(bytes(), at + TransferLayout.FLAGS_AT) & ~TransferLayout.TCC) == 0
-                && (u16(bytes(), at + TransferLayout.CODE_AT) | u16(bytes(), at + TransferLayout.RESERVED_AT)) == 0
-                && (u64(bytes(), at + TransferLayout.TTL_SECONDS_AT)
-                                | u64(bytes(), at + TransferLayout.METADATA_HASH_AT))
+        return LittleEndian.u8(bytes(), at + TransferLayout.OP_AT) == TransferLayout.TRANSFER
+                && (LittleEndian.u8(bytes(), at + TransferLayout.FLAGS_AT) & ~TransferLayout.TCC) == 0
+                && (LittleEndian.u16(bytes(), at + TransferLayout.CODE_AT)
+                                | LittleEndian.u16(bytes(), at + TransferLayout.RESERVED_AT))
+                        == 0
+                && (LittleEndian.u64(bytes(), at + TransferLayout.TTL_SECONDS_AT)
+                                | LittleEndian.u64(bytes(), at + TransferLayout.METADATA_HASH_AT))
                         == 0;
     }
 
     private int currency(int index) {
-        return u16(bytes(), index * TransferLayout.BYTES + TransferLayout.CURRENCY_AT);
+        return LittleEndian.u16(bytes(), index * TransferLayout.BYTES + TransferLayout.CURRENCY_AT);
     }
 }

@@ -1,14 +1,5 @@
 package io.windlass.features.wallet.packed;
 
-import static io.windlass.features.wallet.packed.TransferWords.AMOUNT;
-import static io.windlass.features.wallet.packed.TransferWords.FROM;
-import static io.windlass.features.wallet.packed.TransferWords.FROM_HANDLE;
-import static io.windlass.features.wallet.packed.TransferWords.ID;
-import static io.windlass.features.wallet.packed.TransferWords.NOTHING;
-import static io.windlass.features.wallet.packed.TransferWords.RECORD;
-import static io.windlass.features.wallet.packed.TransferWords.TO;
-import static io.windlass.features.wallet.packed.TransferWords.TO_HANDLE;
-
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ids.GuardedBatch;
 import io.windlass.features.wallet.ledger.AccountView;
@@ -70,9 +61,11 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     public Optional<Plan<Wallets>> before(int partitions, int first) {
         GuardedBatch batch = new GuardedBatch();
         for (int index = 0; index < items.count() && !catalog.striped().isEmpty(); index++) {
-            if (items.kind(index) == RECORD && items.records.get(index).spread().isPresent()) {
+            if (items.kind(index) == TransferWords.RECORD
+                    && items.records.get(index).spread().isPresent()) {
                 batch.add(index, items.record(index), items.records.get(index).route(), partitions);
-            } else if (items.kind(index) > RECORD && catalog.isStriped(items.pair(index, FROM))) {
+            } else if (items.kind(index) > TransferWords.RECORD
+                    && catalog.isStriped(items.pair(index, TransferWords.FROM))) {
                 Transfer transfer = items.transfer(index);
                 batch.add(index, local(transfer), catalog.route(transfer), partitions);
             }
@@ -89,22 +82,22 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public Id128 payer(int index) {
-        return items.pair(index, FROM);
+        return items.pair(index, TransferWords.FROM);
     }
 
     @Override
     public Id128 payee(int index) {
-        return items.pair(index, TO);
+        return items.pair(index, TransferWords.TO);
     }
 
     @Override
     public long amount(int index) {
-        return items.word(index, AMOUNT);
+        return items.word(index, TransferWords.AMOUNT);
     }
 
     @Override
     public int home(int index, int partitions) {
-        Route route = items.kind(index) == RECORD
+        Route route = items.kind(index) == TransferWords.RECORD
                 ? items.records.get(index).route().deciding()
                 : Route.of(items.tenant, items.from(index));
         return route.partition(partitions).orElseThrow();
@@ -118,7 +111,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     @Override
     public int partition(int index, int partitions) {
         int kind = items.kind(index);
-        if (kind == NOTHING || refused.get(index)) {
+        if (kind == TransferWords.NOTHING || refused.get(index)) {
             return NOBODY;
         }
         if (partitions == 1) {
@@ -129,7 +122,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
             Arrays.fill(routes, (short) NOBODY);
         }
         if (routes[index] == NOBODY) {
-            Route route = kind == RECORD ? items.records.get(index).route() : catalog.route(items.withoutNote(index));
+            Route route = kind == TransferWords.RECORD
+                    ? items.records.get(index).route()
+                    : catalog.route(items.withoutNote(index));
             routes[index] = (short) route.partition(partitions).orElse(SEVERAL);
         }
         return routes[index];
@@ -137,7 +132,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public int across(int index, int partitions, int first) {
-        if (items.kind(index) == RECORD) {
+        if (items.kind(index) == TransferWords.RECORD) {
             Verb.Intent<Wallets> intent = items.records.get(index).in(partitions, first);
             items.records.put(index, intent);
             items.crossTo(index, SEVERAL);
@@ -157,10 +152,10 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (items.partition(index) == SEVERAL) {
             return items.record(index).touch(state);
         }
-        Id128 source = items.pair(index, FROM);
+        Id128 source = items.pair(index, TransferWords.FROM);
         return state.touchName(source)
-                ^ state.touchName(items.pair(index, TO))
-                ^ state.needId(source, items.pair(index, ID));
+                ^ state.touchName(items.pair(index, TransferWords.TO))
+                ^ state.needId(source, items.pair(index, TransferWords.ID));
     }
 
     @Override
@@ -168,8 +163,8 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (items.partition(index) == SEVERAL) {
             return items.record(index).touchBehind(state);
         }
-        long from = state.handleOf(items.pair(index, FROM));
-        long to = state.handleOf(items.pair(index, TO));
+        long from = state.handleOf(items.pair(index, TransferWords.FROM));
+        long to = state.handleOf(items.pair(index, TransferWords.TO));
         items.keepHandles(index, from, to);
         return state.touchAccount(from) ^ state.touchAccount(to);
     }
@@ -177,31 +172,34 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     @Override
     public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
         if (items.partition(index) != 0) {
-            return items.kind(index) == RECORD ? Optional.empty() : usualAcross(state, index, moment);
+            return items.kind(index) == TransferWords.RECORD ? Optional.empty() : usualAcross(state, index, moment);
         }
-        if (items.kind(index) == RECORD
+        if (items.kind(index) == TransferWords.RECORD
                 && items.record(index) instanceof NotedTransfer noted
                 && noted.transfer().note().reference().isPresent()) {
             return Optional.empty();
         }
-        if (!view(state, index, FROM_HANDLE, FROM, state.debited())
-                || !view(state, index, TO_HANDLE, TO, state.credited())) {
+        if (!view(state, index, TransferWords.FROM_HANDLE, TransferWords.FROM, state.debited())
+                || !view(state, index, TransferWords.TO_HANDLE, TransferWords.TO, state.credited())) {
             return Optional.empty();
         }
         return state.local()
-                .begin(items.word(index, ID), items.word(index, ID + 1), items.word(index, AMOUNT))
+                .begin(
+                        items.word(index, TransferWords.ID),
+                        items.word(index, TransferWords.ID + 1),
+                        items.word(index, TransferWords.AMOUNT))
                 .tail(items.tails.array(), items.tailStart(index), items.tailEnd(index))
                 .decide(items.currency(index), moment);
     }
 
     private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
-        boolean isUsual = view(state, index, FROM_HANDLE, FROM, state.debited())
+        boolean isUsual = view(state, index, TransferWords.FROM_HANDLE, TransferWords.FROM, state.debited())
                 && Crossings.isUsual(
                         state,
                         items.id(index),
-                        items.word(index, AMOUNT),
+                        items.word(index, TransferWords.AMOUNT),
                         items.currency(index),
-                        items.pair(index, TO),
+                        items.pair(index, TransferWords.TO),
                         items.partition(index),
                         moment);
         return isUsual
@@ -215,7 +213,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public Command<Wallets> command(int index) {
-        if (items.kind(index) == RECORD) {
+        if (items.kind(index) == TransferWords.RECORD) {
             return items.record(index);
         }
         Transfer transfer = items.transfer(index);
