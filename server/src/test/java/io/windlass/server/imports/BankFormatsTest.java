@@ -165,8 +165,12 @@ class BankFormatsTest {
 
     @Test
     void aPaymentThatReadsLikeABalanceIsNeverDropped() throws IOException {
-        String file = "date,memo,amount\n2026-03-02,Deposit,€200\n2026-03-16,Final balance,€200\n"
-                + "2026-03-20,Boards,€-50\n";
+        String file = """
+                date,memo,amount
+                2026-03-02,Deposit,€200
+                2026-03-16,Final balance,€200
+                2026-03-20,Boards,€-50
+                """;
 
         refused(file, "--book \"Final balance\"");
         refused(file + "2026-03-16,Balance 1042,€200", "line 3");
