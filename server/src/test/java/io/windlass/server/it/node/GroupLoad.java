@@ -109,7 +109,9 @@ final class GroupLoad implements AutoCloseable {
     void mustMatch(Client http, long last, int otherEvents) {
         NavigableMap<Long, Entry> told = entries.headMap(last, true);
         // The other events are the opening of the accounts and, first of all, the currencies.
-        assertEquals(told.size() + accounts.size() + otherEvents + 1, last, "events nobody was told of");
+        long untold = last - (told.size() + accounts.size() + otherEvents + 1);
+        // Soon after its 2,000th event a log gets one that begins its checkpoints.
+        assertTrue(untold == 0 || (untold == 1 && last > 2_000), untold + " events nobody was told of");
         told.values().parallelStream().forEach(entry -> stands(http, entry));
         Map<String, Long> balances = new TreeMap<>();
         accounts.forEach(account -> balances.put(account, 0L));
