@@ -49,7 +49,11 @@ class PlacesIT {
         try (RunningServer server = launch.startReady()) {
             assertEquals(before, server.client().get(SEARCH).expect(200).body());
             server.client().get(IMPORTED).has("/total", "1100").has("/businesses/0/phone", "+1");
-            assertEquals(before, server.client().get(SEARCH + "&index=geohash").body());
+            // A cursor carries the query before its key.
+            String query = "q--[^.]*[.][^.]*[.]";
+            assertEquals(
+                    before.replaceAll(query, ""),
+                    server.client().get(SEARCH + "&index=geohash").body().replaceAll(query, ""));
             server.client().get("/v1/businesses/b7").problem(404, "business-not-found", "not-executed", "never");
         }
     }
