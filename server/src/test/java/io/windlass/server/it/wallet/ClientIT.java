@@ -127,7 +127,8 @@ class ClientIT {
         }
         Got trial = http.get("/v1/audit/trial-balance").expect(200);
         assertEquals("true", trial.at("/balanced"));
-        int events = 1 + names.size() + Traffic.TRANSFERS;
+        // The log also has the currencies, and the event that begins its checkpoints.
+        int events = 2 + names.size() + Traffic.TRANSFERS;
         assertEquals("1:" + events, trial.at("/partitions/0/position"));
     }
 

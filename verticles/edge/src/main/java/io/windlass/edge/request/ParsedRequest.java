@@ -89,6 +89,12 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
                 return i;
             }
         }
+        // Two forms of one record have fields of their own.
+        for (int i = 0; i < fields.length; i++) {
+            if (fields[i].name().equals(field.name()) && fields[i].place() == field.place()) {
+                return i;
+            }
+        }
         throw new Invariant("an endpoint reads the field " + field.name() + " without declaring it");
     }
 }

@@ -40,9 +40,8 @@ record Delivery(
     /** With the pauses of {@link WebhooksEvent#PLAN}, so many refusals take three days. */
     static final int REFUSALS_MAX = 30;
 
-    /** The results that a message itself can cause, unlike those of a proxy whose receiver is away. */
-    private static final Set<String> REJECTIONS =
-            Set.of("status 400", "status 409", "status 413", "status 422", "status 500");
+    /** The results that a message itself can cause, unlike those of a receiver that is broken or away. */
+    private static final Set<String> REJECTIONS = Set.of("status 400", "status 409", "status 413", "status 422");
 
     private static final Backoff WHILE_ABSENT = new Backoff(5_000, 600_000);
 
