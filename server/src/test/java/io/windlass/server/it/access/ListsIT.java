@@ -127,7 +127,7 @@ class ListsIT {
             String stay = draft("x", "d");
             send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'x'}");
             Await.untilAsserted(() -> http.get("/v1/reservations/" + stay).has("/status", "PAID"));
-            send("POST /v1/reservations/" + stay + "/cancel", "{}");
+            http.post("/v1/reservations/" + stay + "/cancel", "{}").has("/code", "destination-frozen");
             sell("x" + i, i + "0.00");
             send("POST /v1/orders/x" + i + "/delivered", "{}");
         }

@@ -44,6 +44,11 @@ public final class Checkpoints {
     private final AccountView account = AccountView.unset();
     private final Sink entry = new Sink(0);
 
+    /** The newest booking that {@link #isDue} has seen, and the one that it waits to pass. No rule reads them. */
+    private long newestSeen;
+
+    private long dueAfter;
+
     Checkpoints(TableSource source, AgeingLists lists) {
         this.heads = source.rows(HEADS);
         this.accounts = source.rows(AccountRow.ROWS);
@@ -54,11 +59,19 @@ public final class Checkpoints {
         return heads.count() > 0;
     }
 
-    /** Whether it is time to begin. Reads committed rows only. */
+    /**
+     * Whether it is time to begin. That takes a new booking, so that a node which only reads the data of an earlier
+     * release leaves it unchanged. Reads committed rows only.
+     */
     boolean isDue() {
-        return !hasBegun()
-                && IntStream.range(0, (int) accounts.count())
-                        .anyMatch(row -> accounts.wordAt(row, AccountRow.LAST_SEQUENCE) > EVENTS_MIN);
+        if (!hasBegun() && newestSeen <= dueAfter) {
+            newestSeen = IntStream.range(0, (int) accounts.count())
+                    .mapToLong(row -> accounts.wordAt(row, AccountRow.LAST_SEQUENCE))
+                    .max()
+                    .orElse(0);
+            dueAfter = dueAfter == 0 ? Math.max(EVENTS_MIN, newestSeen) : dueAfter;
+        }
+        return !hasBegun() && newestSeen > dueAfter;
     }
 
     /** The sequence after which events have checkpoints; the highest one if none has. */
