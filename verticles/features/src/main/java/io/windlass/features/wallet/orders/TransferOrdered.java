@@ -1,16 +1,16 @@
 package io.windlass.features.wallet.orders;
 
 import io.windlass.features.wallet.ledger.Crossings;
-import io.windlass.features.wallet.ledger.TransferRefused;
+import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.ReserveRefused;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /**
  * Another feature has ordered a transfer. The next event records the result, unless its id was used
@@ -24,12 +24,9 @@ import io.windlass.kernel.rule.Moment;
 public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long available) implements WalletEvent {
     /** Creates the event that precedes {@code next}, the result of the order. */
     static TransferOrdered with(OrderTransfer cause, Event<Wallets> next) {
-        if (next instanceof TransferRefused no) {
-            return new TransferOrdered(cause, false, no.rejection().number(), no.available());
-        }
-        return next instanceof ReserveRefused no
-                ? new TransferOrdered(cause, false, no.rejection().number(), no.available())
-                : new TransferOrdered(cause, next instanceof RunEvent, 0, 0);
+        Optional<Denial> denial = next instanceof WalletEvent result ? result.denied() : Optional.empty();
+        return denial.map(no -> new TransferOrdered(cause, false, no.why().number(), no.available()))
+                .orElseGet(() -> new TransferOrdered(cause, next instanceof RunEvent, 0, 0));
     }
 
     /** The event of an order under an id that a client has used. */
