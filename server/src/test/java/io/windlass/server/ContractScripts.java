@@ -83,6 +83,7 @@ final class ContractScripts {
         for (String account : List.of("a", "b")) {
             run.call("PUT /v1/accounts/{account_id}", "account_id", account, "currency", "USD", "overdraft_limit", "9");
         }
+        run.pass(Duration.ofSeconds(1));
         // Checkpoints and the archive of reversals begin only in a long history.
         for (int i = 0; i < 1_001; i++) {
             pay(run, "POST /v1/transfers", "t" + i);

@@ -93,7 +93,7 @@ final class ClusterMutants {
                             RAFT + "RestoredReplica.java",
                             ".setVoting(members.voting().contains(record.member()))",
                             ".setVoting(true)")
-                    .tryingFirst(212),
+                    .tryingFirst(368),
             planted(
                     "entries are forgotten up to the newer snapshot position",
                     RAFT + "FrameStore.java",

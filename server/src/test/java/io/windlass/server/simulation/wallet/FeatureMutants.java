@@ -233,6 +233,11 @@ public final class FeatureMutants {
         }
 
         @Override
+        public void append(long[] row) {
+            put(type.read(row, 0));
+        }
+
+        @Override
         public long word(long key, int index) {
             return rows.word(key, index);
         }
