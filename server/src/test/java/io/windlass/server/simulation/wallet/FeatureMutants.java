@@ -233,6 +233,11 @@ public final class FeatureMutants {
         }
 
         @Override
+        public Optional<R> lookUp(Key key) {
+            return rows.lookUp(key);
+        }
+
+        @Override
         public void append(long[] row) {
             put(type.read(row, 0));
         }
