@@ -225,7 +225,7 @@ public final class LeaderboardView implements RowFollower {
         int row = ranking(leaderboard.season()).memberAt(place);
         long reached = scores.wordAt(row, Score.REACHED_AT);
         long second = Score.merit(scores.wordAt(row, Score.SECOND), reached);
-        return List.of(~merit(row), partition, ~second, reached, (long) row);
+        return List.of(~merit(row), partition, ~second, reached, scores.wordAt(row, Score.OWNERS));
     }
 
     /** The number of changes of a leaderboard. */
@@ -373,7 +373,7 @@ public final class LeaderboardView implements RowFollower {
         return rankings.get((int) season);
     }
 
-    /** Breaks ties by the better sub-score, then the earlier event, then the lower row number. */
+    /** Breaks ties by the better sub-score, the earlier event, then the user reference, which no purge changes. */
     private final class BySecondPoints implements RankTree.Order {
         @Override
         public boolean isBefore(int member, int other) {
@@ -384,7 +384,9 @@ public final class LeaderboardView implements RowFollower {
                 return Score.merit(second, reached) > Score.merit(otherSecond, reached);
             }
             long otherReached = scores.wordAt(other, Score.REACHED_AT);
-            return reached != otherReached ? reached < otherReached : member < other;
+            return reached != otherReached
+                    ? reached < otherReached
+                    : scores.wordAt(member, Score.OWNERS) < scores.wordAt(other, Score.OWNERS);
         }
 
         @Override

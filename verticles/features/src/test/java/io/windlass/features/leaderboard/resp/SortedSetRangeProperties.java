@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
@@ -11,11 +12,16 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -74,6 +80,40 @@ class SortedSetRangeProperties {
                 List.of(0L, 1L, 2L, 0L, 1L, 2L),
                 users(http.call(board + "/view", "id", "b", "user", "u2", "top", "1000", "around", "500")));
         assertEquals(List.of(0L, 1L, 2L), numbers(MEMBER, send("ZAROUND b u1 500")));
+    }
+
+    @Seeds(10)
+    void pagesHaveEachMemberOfOneZaddOnceWhileOtherRowsArePurged(long seed) {
+        Random random = new Random(seed);
+        List<Long> tied = LongStream.range(0, 30).boxed().toList();
+        String members = tied.stream().map(one -> " 7 u" + one).collect(Collectors.joining());
+        send("ZADD other" + members);
+        send("ZADD b" + members);
+        CalledFeature<Leaderboards> http = new CalledFeature<>(feature, live);
+        String board = "GET /v1/leaderboards/{id}";
+        Pattern next = Pattern.compile("\"next_cursor\":\"(\\d+)\"");
+
+        String page = http.call(board, "id", "b", "limit", "2");
+        List<Long> walked = new ArrayList<>(users(page));
+        for (Matcher cursor = next.matcher(page); cursor.find(); cursor = next.matcher(page)) {
+            send("ZREM other u" + random.nextInt(tied.size()));
+            purge();
+            live.commitAll();
+            page = http.call(board, "id", "b", "limit", "" + (1 + random.nextInt(4)), "cursor", cursor.group(1));
+            walked.addAll(users(page));
+        }
+
+        assertEquals(tied, walked);
+    }
+
+    private void purge() {
+        List<Command<Leaderboards>> due = new ArrayList<>();
+        Question<Leaderboards> tombstones = (state, now) -> {
+            due.addAll(state.tombstones().due(0));
+            return new Finding.Found<>(Answer.done());
+        };
+        live.ask(tombstones);
+        due.forEach(live::submit);
     }
 
     private static List<Long> users(String answer) {
