@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
+import io.windlass.edge.http.endpoint.ListPages;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.released.ApiBreaks;
@@ -50,7 +51,10 @@ class ListsIT {
             List.of("a@example.org", "b@example.org"));
 
     /** The lists whose released cursors have no room for filters. */
-    private static final String KEY_ONLY = ".*/(accounts|holds|transfers|events|journal|reservations|inventory)";
+    private static final String KEY_ONLY = ".*/(accounts|holds|inventory)|/v1/hotels/.*/reservations";
+
+    /** The lists in which a sent filter replaces that of the cursor. */
+    private static final String OF_POSITIONS = "/v1/(transfers|events)";
 
     /** The lists whose keys have the season or the period. */
     private static final String FILTERS_IN_KEY = "/v1/(leaderboards|accounts)/.*";
@@ -218,7 +222,7 @@ class ListsIT {
             return;
         }
         assertEquals(whole, rest(list + "limit=1", first), path);
-        if (filter.isPresent() && !path.matches(FILTERS_IN_KEY)) {
+        if (filter.isPresent() && !path.matches(FILTERS_IN_KEY) && !path.matches(OF_POSITIONS)) {
             http.get(list + filter.get() + "=" + FILTERS.get(filter.get()).get(1) + cursor(first))
                     .expect(400)
                     .has("/code", "invalid-field");
@@ -251,6 +255,23 @@ class ListsIT {
                 cursor.matches(pattern)
                         && cursor.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE),
                 cursor + " in " + schema);
+    }
+
+    @Test
+    void aCursorOfTransfersKeepsItsAccountBesideAnotherStartTime() {
+        String query = "/v1/transfers?account_id=w1&from=2020-01-01T00:00:00Z";
+        JsonNode first = page(query + "&limit=1");
+
+        assertEquals(items(page(query)), rest("/v1/transfers?limit=1&from=2020-01-01T00:00:01Z", first));
+        http.get("/v1/transfers?limit=1" + cursor(first) + ",999999999:10").expect(400);
+        http.get("/v1/transfers?limit=1" + cursor(first) + "x").expect(400);
+    }
+
+    @Test
+    void aStreamGoesOnWithTheFiltersOfItsCursor() {
+        JsonNode first = page("/v1/events?limit=1&types=transfer.succeeded&account_id=w1");
+
+        assertEquals("account_id=w1&types=hold.*&from=1:9", ListPages.behind("types=hold.*" + cursor(first), "1:9"));
     }
 
     @Test

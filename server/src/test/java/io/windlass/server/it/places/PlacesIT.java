@@ -49,8 +49,8 @@ class PlacesIT {
         try (RunningServer server = launch.startReady()) {
             assertEquals(before, server.client().get(SEARCH).expect(200).body());
             server.client().get(IMPORTED).has("/total", "1100").has("/businesses/0/phone", "+1");
-            // A cursor carries the query before its key.
-            String query = "q--[^.]*[.][^.]*[.]";
+            // A cursor carries the query after its key.
+            String query = "[.]q--[^\"]*";
             assertEquals(
                     before.replaceAll(query, ""),
                     server.client().get(SEARCH + "&index=geohash").body().replaceAll(query, ""));

@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
  * way out, and restores them on the way in. A key alone is a cursor without filters.
  *
  * <pre>
- *   "q--" | hash of endpoint, path and filters | "." | filters as a query, in base64 | "." | key
+ *   key | ".q--" | hash of endpoint, path and filters | "." | filters as a query, in base64
  * </pre>
  *
  * <p>Generated clients validate a cursor, so it keeps to the type of its parameter. Where the filters do not fit, it
  * has only their hash, and they must be sent again. Where that does not fit either, as in a number, it is the key
- * alone.
+ * alone. A key of log positions takes its filters as a {@link PositionsCursor}.
  *
  * @param index that of the cursor among the endpoint's fields
  */
@@ -40,7 +40,7 @@ record ListCursor(Endpoint<?> endpoint, int index) {
     /** The length to which the descriptions of answers limit a text. */
     private static final int CHARS_MAX = 256;
 
-    private static final Pattern FORM = Pattern.compile("q--([0-9a-f]{1,8})[.]([^.]*)[.]?(.*)", Pattern.DOTALL);
+    private static final Pattern FORM = Pattern.compile("(.*)[.]q--([0-9a-f]{1,8})[.]([^.]*)", Pattern.DOTALL);
 
     private static final Malformed NEEDS_FILTERS = new Malformed(
             FieldType.INVALID_FIELD, PARAMETER, "send this cursor with the path and the filters of its first page");
@@ -65,15 +65,18 @@ record ListCursor(Endpoint<?> endpoint, int index) {
         if (!(raws[index] instanceof String cursor)) {
             return Optional.empty();
         }
+        if (hasPositions()) {
+            return open(PositionsCursor.read(cursor), raws);
+        }
         var parts = FORM.matcher(cursor);
         if (!parts.matches()) {
             return Optional.empty();
         }
         List<Object> sent = Arrays.asList(raws);
-        boolean hasFilters = !parts.group(2).isEmpty();
-        String query = hasFilters ? decode(parts.group(2)) : pairs(sent, ListCursor::isFilter);
+        boolean hasFilters = !parts.group(3).isEmpty();
+        String query = hasFilters ? decode(parts.group(3)) : pairs(sent, ListCursor::isFilter);
         if (!(QueryString.read(query) instanceof Read.Good<Map<String, Object>> filters)
-                || !parts.group(1).equals(hash(sent, query))) {
+                || !parts.group(2).equals(hash(sent, query))) {
             return Optional.of(hasFilters ? NumberKey.FOREIGN : NEEDS_FILTERS);
         }
         for (int i = 0; i < endpoint.fields().size(); i++) {
@@ -90,8 +93,27 @@ record ListCursor(Endpoint<?> endpoint, int index) {
                 raws[i] = kept;
             }
         }
-        raws[index] = parts.group(3);
+        raws[index] = parts.group(1);
         return Optional.empty();
+    }
+
+    /** Sent filters win, because programs for 0.3.0 compute a new {@code from} for each page. */
+    private Optional<Malformed> open(PositionsCursor cursor, Object[] raws) {
+        if (!(QueryString.read(cursor.query()) instanceof Read.Good<Map<String, Object>> filters)) {
+            return Optional.of(NumberKey.FOREIGN);
+        }
+        for (int i = 0; i < endpoint.fields().size(); i++) {
+            Field<?> field = endpoint.fields().get(i);
+            if (isFilter(field) && raws[i] == null) {
+                raws[i] = filters.value().get(field.name());
+            }
+        }
+        raws[index] = cursor.key();
+        return Optional.empty();
+    }
+
+    private boolean hasPositions() {
+        return endpoint.fields().get(index).example().matches(PositionsCursor.KEY);
     }
 
     private static boolean isSame(Field<?> field, Object sent, Object kept) {
@@ -121,13 +143,14 @@ record ListCursor(Endpoint<?> endpoint, int index) {
         if (query.isEmpty() && !needsEscape) {
             return key;
         }
-        String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(query.getBytes(StandardCharsets.UTF_8));
-        String head = "q--" + hash(raws, query) + ".";
-        String whole = head + encoded + "." + key;
-        if (fits(whole)) {
-            return whole;
+        if (hasPositions()) {
+            return query.length() <= CHARS_MAX ? new PositionsCursor(key, query).text() : key;
         }
-        String hashed = head + "." + key;
+        String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(query.getBytes(StandardCharsets.UTF_8));
+        String hashed = key + ".q--" + hash(raws, query) + ".";
+        if (fits(hashed + encoded)) {
+            return hashed + encoded;
+        }
         return fits(hashed) || needsEscape ? hashed : key;
     }
 

@@ -2,7 +2,9 @@ package io.windlass.edge.http.endpoint;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.PositionsCursor;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
@@ -11,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -70,9 +73,17 @@ public record ListPages(
         return without(query, "cursor=") + "cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     }
 
-    /** Returns {@code query} changed to list the events after {@code cut}. */
+    /** Returns {@code query} changed to list the events after {@code cut}, with the filters of its cursor. */
     public static String behind(String query, String cut) {
-        return without(without(query, "cursor="), "from=") + "from=" + cut;
+        String kept = "";
+        if (QueryString.read(query) instanceof Read.Good<Map<String, Object>> sent
+                && sent.value().get("cursor") instanceof String cursor) {
+            kept = PositionsCursor.read(cursor).query();
+            for (String name : sent.value().keySet()) {
+                kept = without(kept, name + "=");
+            }
+        }
+        return without(kept + without(query, "cursor="), "from=") + "from=" + cut;
     }
 
     private static String without(String query, String start) {
