@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Calls accessors and constructors of records, which need not be public, without reflection. */
-final class Handles {
+public final class Handles {
     private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
     private static final MethodType ONE = MethodType.methodType(Object.class, Object.class);
     private static final MethodType ALL = MethodType.methodType(Object.class, Object[].class);
@@ -29,7 +29,7 @@ final class Handles {
     private Handles() {}
 
     /** A handle that reads {@code component}. */
-    static MethodHandle accessor(RecordComponent component) {
+    public static MethodHandle accessor(RecordComponent component) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
         try {
@@ -83,7 +83,7 @@ final class Handles {
     }
 
     /** Calls an accessor. */
-    static Object call(MethodHandle accessor, Object holder) {
+    public static Object call(MethodHandle accessor, Object holder) {
         try {
             return accessor.invokeExact(holder);
         } catch (RuntimeException | Error e) {
@@ -94,7 +94,7 @@ final class Handles {
     }
 
     /** Calls the canonical constructor of a record. */
-    static Object make(Class<?> type, Object[] values) {
+    public static Object make(Class<?> type, Object[] values) {
         try {
             return CONSTRUCTORS.get(type).invokeExact(values);
         } catch (RuntimeException | Error e) {

@@ -1,10 +1,10 @@
 package io.windlass.edge.cluster.codec;
 
-import io.windlass.base.check.Invariant;
-import java.util.Arrays;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCodes;
 
 /** The types of a recorded document's members. */
-enum MemberKind {
+enum MemberKind implements StoredCode {
     TEXT(0),
     NUMBER(1),
     FLAG(2),
@@ -19,7 +19,7 @@ enum MemberKind {
     /** The text of a JSON object; since format 4. */
     MEMBERS(10);
 
-    private static final MemberKind[] ALL = values();
+    static final StoredCodes<MemberKind> CODES = StoredCodes.of(MemberKind.class);
 
     private final int code;
 
@@ -27,15 +27,8 @@ enum MemberKind {
         this.code = code;
     }
 
-    /** Its number in a recorded document. */
-    int code() {
+    @Override
+    public int code() {
         return code;
-    }
-
-    static MemberKind of(int code) {
-        return Arrays.stream(ALL)
-                .filter(kind -> kind.code == code)
-                .findFirst()
-                .orElseThrow(() -> new Invariant("a member has the unknown kind " + code));
     }
 }

@@ -19,7 +19,7 @@ record RecordedDocument(byte[] members) implements Document {
     public void write(DocumentWriter out) {
         Source source = new Source(members);
         while (source.remaining() > 0) {
-            MemberKind kind = MemberKind.of(source.u8());
+            MemberKind kind = MemberKind.CODES.get(source.u8());
             String name = source.longText();
             switch (kind) {
                 case TEXT -> out.text(name, source.longText());

@@ -1,8 +1,9 @@
 package io.windlass.edge.cluster.codec;
 
+import io.windlass.kernel.record.Handles;
 import io.windlass.kernel.record.Kinds;
 import io.windlass.kernel.record.Since;
-import java.lang.reflect.Constructor;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * A record class or an enum constant with its number in {@code relayed-types.tsv}. A peer can have nothing else
@@ -17,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * @param components those of a record; a constant has none
  */
-record RelayedType(int number, List<RecordComponent> components, Factory factory) {
+record RelayedType(
+        int number,
+        List<RecordComponent> components,
+        List<MethodHandle> accessors,
+        Function<Object[], Object> factory) {
     private static final NumberedNames REGISTRY = new NumberedNames("relayed-types.tsv");
     private static final Map<Integer, RelayedType> LOADED = new ConcurrentHashMap<>();
-
-    interface Factory {
-        Object make(Object[] components) throws ReflectiveOperationException;
-    }
 
     /** Empty for a value without a number. */
     static Optional<RelayedType> of(Object value) {
@@ -44,9 +46,10 @@ record RelayedType(int number, List<RecordComponent> components, Factory factory
                     .split("#", -1);
             Class<?> type = Class.forName(name[0]);
             if (type.isEnum()) {
-                Field constant = type.getField(name[1]);
-                constant.setAccessible(true);
-                return new RelayedType(number, List.of(), none -> constant.get(null));
+                Field field = type.getField(name[1]);
+                field.setAccessible(true);
+                Object constant = field.get(null);
+                return new RelayedType(number, List.of(), List.of(), none -> constant);
             }
             return ofRecord(number, type);
         } catch (ReflectiveOperationException newerOrRetired) {
@@ -54,13 +57,13 @@ record RelayedType(int number, List<RecordComponent> components, Factory factory
         }
     }
 
-    static RelayedType ofRecord(int number, Class<?> type) throws NoSuchMethodException {
+    static RelayedType ofRecord(int number, Class<?> type) {
         List<RecordComponent> components = List.of(type.getRecordComponents());
-        components.forEach(component -> component.getAccessor().setAccessible(true));
-        Constructor<?> constructor = type.getDeclaredConstructor(
-                components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
-        constructor.setAccessible(true);
-        return new RelayedType(number, components, constructor::newInstance);
+        return new RelayedType(
+                number,
+                components,
+                components.stream().map(Handles::accessor).toList(),
+                values -> Handles.make(type, values));
     }
 
     /** The number of components that the nodes of {@code format} know. Later ones are at the end. */
@@ -79,13 +82,7 @@ record RelayedType(int number, List<RecordComponent> components, Factory factory
 
     /** Writes the first {@code count} components. */
     void write(Object value, int count, ValueOutput out) {
-        try {
-            for (RecordComponent component : components.subList(0, count)) {
-                out.value(component.getAccessor().invoke(value));
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        accessors.subList(0, count).forEach(accessor -> out.value(Handles.call(accessor, value)));
     }
 
     /** Reads the first {@code count} components; the others get their defaults. */
@@ -95,10 +92,6 @@ record RelayedType(int number, List<RecordComponent> components, Factory factory
         }
         Object[] values = new Object[components.size()];
         Arrays.setAll(values, index -> index < count ? in.value() : Kinds.absent(components.get(index)));
-        try {
-            return factory.make(values);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        return factory.apply(values);
     }
 }

@@ -1,9 +1,9 @@
 package io.windlass.edge.cluster.codec;
 
-import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import java.util.Arrays;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCodes;
 
 /**
  * The header of a request to another node: form u8 | partition u32 | feature text.
@@ -21,38 +21,31 @@ import java.util.Arrays;
  */
 public record RequestHeader(Form form, int partition, String feature) {
     /** The type of the payload that follows the header. */
-    public enum Form {
+    public enum Form implements StoredCode {
         /** Commands in their canonical form, see {@link CommandCodec}. */
-        COMMANDS(0),
+        @Code(0)
+        COMMANDS,
         /** Packed commands, as received on the binary port. */
-        PACKED(1),
+        @Code(1)
+        PACKED,
         /** Asks which node leads the partition. */
-        LEADER(2),
+        @Code(2)
+        LEADER,
         /** A step of a relayed task, see {@link io.windlass.edge.cluster.relay}. */
-        RELAY(3);
+        @Code(3)
+        RELAY;
 
-        private final int code;
-
-        Form(int code) {
-            this.code = code;
-        }
-
-        private static Form of(int code) {
-            return Arrays.stream(values())
-                    .filter(form -> form.code == code)
-                    .findFirst()
-                    .orElseThrow(() -> new Invariant("a request has the unknown form " + code));
-        }
+        private static final StoredCodes<Form> CODES = StoredCodes.of(Form.class);
     }
 
     /** Appends the header to {@code sink}. */
     public void write(Sink sink) {
-        sink.u8(form.code).u32(partition).text(feature);
+        sink.u8(form.code()).u32(partition).text(feature);
     }
 
     /** Reads a header from {@code source}. */
     public static RequestHeader read(Source source) {
-        Form form = Form.of(source.u8());
+        Form form = Form.CODES.get(source.u8());
         int partition = source.u32();
         return new RequestHeader(form, partition, source.text());
     }

@@ -81,7 +81,7 @@ class ValueCodecTest {
     }
 
     @Test
-    void addedComponentsTravelFromTheirFormatOnAndHaveDefaultsBefore() throws NoSuchMethodException {
+    void addedComponentsTravelFromTheirFormatOnAndHaveDefaultsBefore() {
         record Grown(
                 long id,
                 @Since(2) String name,
@@ -93,7 +93,7 @@ class ValueCodecTest {
         assertEquals(grown, relayed(grown, 4));
     }
 
-    private Object relayed(Record value, int format) throws NoSuchMethodException {
+    private Object relayed(Record value, int format) {
         RelayedType type = RelayedType.ofRecord(1, value.getClass());
         Sink sink = new Sink(0);
         type.write(value, type.count(format), new ValueOutput(sink, codecs, format));
