@@ -19,7 +19,6 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -142,24 +141,22 @@ final class FriendsEndpoints {
     }
 
     private static Endpoint<Friends> befriend() {
-        RecordRequest<FriendRequest> form = RecordRequest.of(FriendRequest.class, Endpoint.Method.PUT, FRIEND);
-        return new Endpoint<>(
-                403,
-                Endpoint.Method.PUT,
-                FRIEND,
-                Endpoint.Scope.WRITE,
-                "Creates a friendship, or changes the user's precision and expiry",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Submit<>(
-                        RecordEndpoint.result(FriendDocument.class),
-                        List.of(Answer.Success.DONE, Answer.Success.CREATED),
-                        request -> {
-                            FriendRequest read = form.read(request);
-                            return pair(read.tenant(), read.userId(), read.friendId())
-                                    .then(pair -> Read.good(
-                                            befriend(pair, read, request, !form.names(request, "expires_at"))));
-                        }));
+        return RecordEndpoint.put(
+                        403,
+                        FRIEND,
+                        Endpoint.Scope.WRITE,
+                        "Creates a friendship, or changes the user's precision and expiry")
+                .serves(
+                        FriendRequest.class,
+                        form -> new Verb.Submit<>(
+                                RecordEndpoint.result(FriendDocument.class),
+                                List.of(Answer.Success.DONE, Answer.Success.CREATED),
+                                request -> {
+                                    FriendRequest read = form.read(request);
+                                    return pair(read.tenant(), read.userId(), read.friendId())
+                                            .then(pair -> Read.good(
+                                                    befriend(pair, read, request, !form.names(request, "expires_at"))));
+                                }));
     }
 
     private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read, Request request, boolean keepsEnd) {

@@ -10,7 +10,7 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordRequest;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -28,20 +28,11 @@ record ListUsers(
         @Pages.Cursor Optional<String> cursor)
         implements Survey<List<UserProfile>>, RowLookup<Friends, List<UserProfile>> {
     static Endpoint<Friends> endpoint(Result profile) {
-        String path = "/v1/users";
-        RecordRequest<ListUsers> form = RecordRequest.of(ListUsers.class, Endpoint.Method.GET, path);
         Result page = Result.of(
                 Result.Member.of("users", Shapes.list(profile)),
                 Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
-        return new Endpoint<>(
-                413,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Lists the users who have a profile",
-                form.fields(),
-                Optional.empty(),
-                Pages.indexed(page, form::read));
+        return RecordEndpoint.get(413, "/v1/users", Endpoint.Scope.READ, "Lists the users who have a profile")
+                .serves(ListUsers.class, form -> Pages.indexed(page, form::read));
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -62,16 +61,11 @@ final class SearchEndpoints {
             Class<R> form,
             Class<? extends Record> answer,
             BiFunction<R, Request, Read<Search>> search) {
-        RecordRequest<R> asked = RecordRequest.of(form, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                number,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                summary,
-                asked.fields(),
-                Optional.empty(),
-                new Verb.Ask<>(RecordEndpoint.result(answer), request -> search.apply(asked.read(request), request)));
+        return RecordEndpoint.get(number, path, Endpoint.Scope.READ, summary)
+                .serves(
+                        form,
+                        asked -> new Verb.Ask<>(
+                                RecordEndpoint.result(answer), request -> search.apply(asked.read(request), request)));
     }
 
     private static Read<Search> nearby(SearchRequest.Nearby asked, Request request) {

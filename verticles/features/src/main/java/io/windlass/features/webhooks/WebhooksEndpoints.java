@@ -82,14 +82,6 @@ final class WebhooksEndpoints {
                 .read(request)
                 .then(intent -> Read.good(
                         request.writes(CURSORS_FORMAT) ? form.read(request).place(intent) : intent));
-        return new Endpoint<>(
-                put.number(),
-                put.method(),
-                put.path(),
-                put.access(),
-                put.summary(),
-                put.fields(),
-                put.id(),
-                new Verb.Submit<>(plain.result(), plain.successes(), reader));
+        return put.with(put.fields(), put.id(), new Verb.Submit<>(plain.result(), plain.successes(), reader));
     }
 }

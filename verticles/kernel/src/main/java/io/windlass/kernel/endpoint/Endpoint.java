@@ -46,6 +46,11 @@ public record Endpoint<S>(
         this(number, method, path, access, summary, fields, id, verb, 0);
     }
 
+    /** Returns a copy that reads and serves requests in another way. */
+    public Endpoint<S> with(List<Field<?>> newFields, Optional<Field<String>> newId, Verb<S> newVerb) {
+        return new Endpoint<>(number, method, path, access, summary, newFields, newId, newVerb, bodyBytes);
+    }
+
     /** Returns a copy that accepts bodies of up to {@code bytesMax} bytes. */
     public Endpoint<S> withBody(int bytesMax) {
         return new Endpoint<>(number, method, path, access, summary, fields, id, verb, bytesMax);

@@ -137,16 +137,7 @@ public record Preconditions(String feature, int number) {
     }
 
     private static <S> Endpoint<S> withIfMatch(Endpoint<S> endpoint, Verb<S> verb) {
-        return new Endpoint<>(
-                endpoint.number(),
-                endpoint.method(),
-                endpoint.path(),
-                endpoint.access(),
-                endpoint.summary(),
-                withIfMatch(endpoint.fields()),
-                endpoint.id(),
-                verb,
-                endpoint.bodyBytes());
+        return endpoint.with(withIfMatch(endpoint.fields()), endpoint.id(), verb);
     }
 
     /** The rejections of a feature with conditional writes. */

@@ -15,6 +15,7 @@ import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -111,21 +112,21 @@ public record RecordEndpoint(int number, Endpoint.Method method, String path, Ac
     /** Builds an endpoint that parses a request into {@code form} and answers it by a plan that only reads. */
     public <S, R> Endpoint<S> reads(
             Class<R> form, Class<? extends Record> answer, BiFunction<R, Request, Plan<S>> plan) {
+        return serves(
+                form, bound -> new Verb.Ask<S>(result(answer), read -> Read.good(plan.apply(bound.read(read), read))));
+    }
+
+    /** Builds an endpoint with the fields of {@code form} and any verb. */
+    public <S, R> Endpoint<S> serves(Class<R> form, Function<RecordRequest<R>, Verb<S>> verb) {
         RecordRequest<R> request = RecordRequest.of(form, method, path);
-        return endpoint(
-                request,
-                false,
-                new Verb.Ask<S>(result(answer), read -> Read.good(plan.apply(request.read(read), read))));
+        return endpoint(request, false, verb.apply(request));
     }
 
     /** Builds an endpoint that parses a request into {@code form} and runs the plan made of it. */
     public <S, R> Endpoint<S> runs(
             Class<R> form, Result answer, Answer.Success success, BiFunction<R, Request, Read<Plan<S>>> plan) {
-        RecordRequest<R> request = RecordRequest.of(form, method, path);
-        return endpoint(
-                request,
-                false,
-                new Verb.Run<S>(answer, List.of(success), read -> plan.apply(request.read(read), read)));
+        return serves(
+                form, bound -> new Verb.Run<S>(answer, List.of(success), read -> plan.apply(bound.read(read), read)));
     }
 
     /**

@@ -20,7 +20,6 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
@@ -45,19 +44,14 @@ final class Checkouts {
             Optional<String> returnUrl) {}
 
     static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
-        RecordRequest<Paying> form = RecordRequest.of(Paying.class, Endpoint.Method.POST, path);
-        return new Endpoint<>(
-                622,
-                Endpoint.Method.POST,
-                path,
-                WRITE,
-                "Pays a draft from an account of the wallet, or at the payment provider",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Submit<>(
-                        RecordEndpoint.result(HotelDocuments.Payment.class),
-                        List.of(Success.CREATED, Success.PENDING),
-                        request -> pay(form.read(request), request, payments)));
+        return RecordEndpoint.post(
+                        622, path, WRITE, "Pays a draft from an account of the wallet, or at the payment provider")
+                .serves(
+                        Paying.class,
+                        form -> new Verb.Submit<>(
+                                RecordEndpoint.result(HotelDocuments.Payment.class),
+                                List.of(Success.CREATED, Success.PENDING),
+                                request -> pay(form.read(request), request, payments)));
     }
 
     private static Read<Verb.Intent<Hotels>> pay(Paying paying, Request request, PaymentSettings payments) {

@@ -11,7 +11,6 @@ import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -34,17 +33,8 @@ record ListHotels(
             @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     static Endpoint<Hotels> endpoint() {
-        String path = "/v1/hotels";
-        RecordRequest<ListHotels> form = RecordRequest.of(ListHotels.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                612,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Lists the hotels",
-                form.fields(),
-                Optional.empty(),
-                Pages.indexed(RecordEndpoint.result(HotelList.class), form::read));
+        return RecordEndpoint.get(612, "/v1/hotels", Endpoint.Scope.READ, "Lists the hotels")
+                .serves(ListHotels.class, form -> Pages.indexed(RecordEndpoint.result(HotelList.class), form::read));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.windlass.kernel.query.Watcher;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,18 +36,12 @@ final class ReservationWatcher implements Watcher<Hotels> {
             implements RecordDocument {}
 
     static Endpoint<Hotels> endpoint(String path) {
-        RecordRequest<Watched> form = RecordRequest.of(Watched.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                625,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Streams the status of a reservation",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Watch<>(
-                        List.of(RecordEndpoint.result(News.class)),
-                        request -> Read.good(watching(form.read(request).id))));
+        return RecordEndpoint.get(625, path, Endpoint.Scope.READ, "Streams the status of a reservation")
+                .serves(
+                        Watched.class,
+                        form -> new Verb.Watch<>(
+                                List.of(RecordEndpoint.result(News.class)),
+                                request -> Read.good(watching(form.read(request).id))));
     }
 
     private static Verb.Watching<Hotels> watching(Reservation.Id id) {

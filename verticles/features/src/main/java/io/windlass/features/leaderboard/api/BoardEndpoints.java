@@ -21,6 +21,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.MessageType;
 import java.util.List;
@@ -35,15 +36,12 @@ public final class BoardEndpoints {
     private static final String SETTINGS = "/settings";
 
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
-            new Endpoint<>(
-                    213,
-                    Endpoint.Method.GET,
-                    "/v1/leaderboards",
-                    Endpoint.Scope.READ,
-                    "Lists the leaderboards",
-                    List.of(LeaderboardFields.PREFIX, LeaderboardFields.LIMIT, LeaderboardFields.AFTER),
-                    Optional.empty(),
-                    new Verb.Ask<>(LeaderboardResults.LEADERBOARDS, request -> Read.good(new BoardList(request)))),
+            RecordEndpoint.get(213, "/v1/leaderboards", Endpoint.Scope.READ, "Lists the leaderboards")
+                    .serves(
+                            BoardList.class,
+                            form -> new Verb.Ask<>(
+                                    LeaderboardResults.LEADERBOARDS,
+                                    request -> Read.good(form.read(request).plan(request)))),
             LeaderboardEndpoints.route(
                     214,
                     Endpoint.Method.GET,

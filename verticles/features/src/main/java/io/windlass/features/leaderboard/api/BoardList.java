@@ -14,6 +14,8 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.NavigableMap;
@@ -26,14 +28,20 @@ import java.util.stream.LongStream;
  * Lists a tenant's leaderboards by id. While nodes without an index may have to answer, each round
  * reads a bounded range of their numbers in every partition.
  */
-final class BoardList implements Plan<Leaderboards> {
+record BoardList(
+        @Tenant int tenant,
+
+        @Property(example = "c", code = LeaderboardFields.INVALID_ID, sought = true)
+        Optional<String> prefix,
+
+        @Pages.Limit int limit,
+
+        @Property(example = "a", code = LeaderboardFields.INVALID_ID, sought = true)
+        Optional<String> cursor) {
     private static final int PER_ROUND = 4_096;
 
     /** Stands for all numbers, which are read by the index. */
     private static final long INDEXED = -1;
-
-    private final Request request;
-    private final int limit;
 
     /** A leaderboard, or one partition's part of it. */
     private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos) implements Document {
@@ -89,32 +97,21 @@ final class BoardList implements Plan<Leaderboards> {
         }
     }
 
-    BoardList(Request request) {
-        this.request = request;
-        this.limit = request.number(LeaderboardFields.LIMIT, 100);
+    Plan<Leaderboards> plan(Request request) {
+        return partitions -> read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
     }
 
-    @Override
-    public Step<Leaderboards, Answer> begin(int partitions) {
-        return read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
-    }
-
-    private Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
-        ReadRange range = new ReadRange(
-                request.tenant(),
-                after,
-                request.find(LeaderboardFields.PREFIX),
-                request.find(LeaderboardFields.AFTER),
-                limit);
-        return Plan.readAll(partitions, range).then(parts -> {
-            parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
-            while (first.size() > limit + 1) {
-                first.pollLastEntry();
-            }
-            return parts.stream().anyMatch(Part::hasMore)
-                    ? read(partitions, after + PER_ROUND, first)
-                    : Plan.done(page(List.copyOf(first.values())));
-        });
+    private Plan.Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
+        return Plan.readAll(partitions, new ReadRange(tenant, after, prefix, cursor, limit))
+                .then(parts -> {
+                    parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
+                    while (first.size() > limit + 1) {
+                        first.pollLastEntry();
+                    }
+                    return parts.stream().anyMatch(Part::hasMore)
+                            ? read(partitions, after + PER_ROUND, first)
+                            : Plan.done(page(List.copyOf(first.values())));
+                });
     }
 
     private Answer page(List<Listed> all) {

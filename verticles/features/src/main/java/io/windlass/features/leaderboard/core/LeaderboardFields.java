@@ -64,10 +64,6 @@ public final class LeaderboardFields {
             "name", new Clearable<>(FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX), "Ann");
     public static final Field<List<Profile.Text>> METADATA = Field.optional(
             "metadata", new Clearable<>(LeaderboardFields::metadata, List.of(), "object", 0), "{\"car\":\"red\"}");
-    public static final Field<String> PREFIX = Field.optionalQuery("prefix", ID_TYPE, "c");
-
-    /** The cursor of the list of leaderboards: the last id of the page before. */
-    public static final Field<String> AFTER = Field.optionalQuery("cursor", ID_TYPE, "a");
 
     /** The cursor of the list of seasons: the first season of the page. */
     public static final Field<Long> SEASON_CURSOR = Field.optionalQuery("cursor", FieldTypes.digits(1, 1 << 24), "1");

@@ -12,9 +12,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
-import java.util.Optional;
 
 /** The endpoints that list payments, refunds, disputes, payouts, sellers and a seller's orders. */
 final class ListEndpoints {
@@ -50,15 +48,9 @@ final class ListEndpoints {
     }
 
     private static Endpoint<Payments> sellers(String path) {
-        RecordRequest<ListSellers> form = RecordRequest.of(ListSellers.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                726,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Lists sellers by id",
-                form.fields(),
-                Optional.empty(),
-                Pages.indexed(RecordEndpoint.result(ListSellers.SellerList.class), form::read));
+        return RecordEndpoint.get(726, path, Endpoint.Scope.READ, "Lists sellers by id")
+                .serves(
+                        ListSellers.class,
+                        form -> Pages.indexed(RecordEndpoint.result(ListSellers.SellerList.class), form::read));
     }
 }

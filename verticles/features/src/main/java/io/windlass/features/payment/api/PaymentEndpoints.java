@@ -152,14 +152,6 @@ public final class PaymentEndpoints {
                 .filter(field -> field.name().equals(IDS.get(endpoint.number())))
                 .findFirst()
                 .map(field -> (Field<String>) field);
-        return new Endpoint<>(
-                endpoint.number(),
-                endpoint.method(),
-                endpoint.path(),
-                endpoint.access(),
-                endpoint.summary(),
-                endpoint.fields(),
-                id,
-                verb);
+        return endpoint.with(endpoint.fields(), id, verb);
     }
 }

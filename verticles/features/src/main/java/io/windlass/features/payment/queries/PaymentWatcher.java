@@ -11,7 +11,6 @@ import io.windlass.kernel.query.Watcher;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,19 +39,13 @@ public final class PaymentWatcher implements Watcher<Payments> {
             implements RecordDocument {}
 
     public static Endpoint<Payments> endpoint(String path) {
-        RecordRequest<Watched> form = RecordRequest.of(Watched.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                714,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Streams the status of a payment",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Watch<>(
-                        List.of(RecordEndpoint.result(News.class)),
-                        request ->
-                                Read.good(watching(request, form.read(request).id()))));
+        return RecordEndpoint.get(714, path, Endpoint.Scope.READ, "Streams the status of a payment")
+                .serves(
+                        Watched.class,
+                        form -> new Verb.Watch<>(
+                                List.of(RecordEndpoint.result(News.class)),
+                                request -> Read.good(
+                                        watching(request, form.read(request).id()))));
     }
 
     private static Verb.Watching<Payments> watching(Request request, Payment.Id id) {

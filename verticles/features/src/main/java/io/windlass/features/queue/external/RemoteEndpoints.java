@@ -156,16 +156,7 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> with(RecordRequest<?> form, Verb<Topics> verb) {
-        return new Endpoint<>(
-                embedded.number(),
-                embedded.method(),
-                embedded.path(),
-                embedded.access(),
-                embedded.summary(),
-                form.fields(),
-                Optional.empty(),
-                verb,
-                embedded.bodyBytes());
+        return embedded.with(form.fields(), Optional.empty(), verb);
     }
 
     /** A request with the tenant of the mirrors. */

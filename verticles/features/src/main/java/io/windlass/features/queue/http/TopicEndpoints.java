@@ -93,54 +93,37 @@ public final class TopicEndpoints {
     }
 
     private static Endpoint<Topics> send() {
-        String path = TOPIC + "/messages";
-        RecordRequest<SendRequest> form = RecordRequest.of(SendRequest.class, Endpoint.Method.POST, path);
-        return new Endpoint<Topics>(
-                        805,
-                        Endpoint.Method.POST,
-                        path,
-                        WRITE,
-                        "Sends messages",
-                        form.fields(),
-                        Optional.empty(),
-                        new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
+        return RecordEndpoint.post(805, TOPIC + "/messages", WRITE, "Sends messages")
+                .<Topics, SendRequest>serves(
+                        SendRequest.class,
+                        form -> new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
                 .withBody(BODY_BYTES_MAX);
     }
 
     private static Endpoint<Topics> read(Unpacker unpacker) {
-        String path = TOPIC + "/partitions/{partition}/messages";
-        RecordRequest<ReadRequest> form = RecordRequest.of(ReadRequest.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                806,
-                Endpoint.Method.GET,
-                path,
-                READ,
-                "Fetches messages from a partition, with long polling",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
-                    ReadRequest wanted = form.read(request);
-                    return Read.good(new Verb.Inquiry<>(
-                            SpreadTopics.of(request::shared).route(wanted.topic(), wanted.partition()),
-                            new ReadPartition(wanted, unpacker)));
-                }));
+        return RecordEndpoint.get(
+                        806,
+                        TOPIC + "/partitions/{partition}/messages",
+                        READ,
+                        "Fetches messages from a partition, with long polling")
+                .serves(
+                        ReadRequest.class,
+                        form -> new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
+                            ReadRequest wanted = form.read(request);
+                            return Read.good(new Verb.Inquiry<>(
+                                    SpreadTopics.of(request::shared).route(wanted.topic(), wanted.partition()),
+                                    new ReadPartition(wanted, unpacker)));
+                        }));
     }
 
     private static Endpoint<Topics> live(Unpacker unpacker) {
-        String path = TOPIC + "/live";
-        RecordRequest<LiveTopic.Wanted> form = RecordRequest.of(LiveTopic.Wanted.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                814,
-                Endpoint.Method.GET,
-                path,
-                READ,
-                "Streams the messages of a topic as they arrive",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Watch<>(
-                        List.of(
-                                RecordEndpoint.result(LiveTopic.Begin.class),
-                                RecordEndpoint.result(LiveTopic.Come.class)),
-                        request -> Read.good(new LiveTopic(form.read(request), unpacker).watching())));
+        return RecordEndpoint.get(814, TOPIC + "/live", READ, "Streams the messages of a topic as they arrive")
+                .serves(
+                        LiveTopic.Wanted.class,
+                        form -> new Verb.Watch<>(
+                                List.of(
+                                        RecordEndpoint.result(LiveTopic.Begin.class),
+                                        RecordEndpoint.result(LiveTopic.Come.class)),
+                                request -> Read.good(new LiveTopic(form.read(request), unpacker).watching())));
     }
 }

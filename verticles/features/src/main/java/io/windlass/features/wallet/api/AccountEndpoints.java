@@ -163,8 +163,15 @@ final class AccountEndpoints {
         List<Field<?>> fields = new ArrayList<>(List.<Field<?>>of(WalletFields.ACCOUNT_ID));
         fields.addAll(own);
         fields.add(WalletFields.IF_VERSION);
-        return WalletEndpoints.operate(
-                number, Endpoint.Method.POST, PATH + path, summary, Preconditions.withIfMatch(fields), change(action));
+        return new Endpoint<>(
+                number,
+                Endpoint.Method.POST,
+                PATH + path,
+                Endpoint.Scope.OPERATE,
+                summary,
+                Preconditions.withIfMatch(fields),
+                Optional.empty(),
+                change(action));
     }
 
     private static Verb.Run<Wallets> change(Action action) {

@@ -2,11 +2,10 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.CurrencyDocument;
-import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
@@ -15,6 +14,7 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Tenant;
 import java.util.List;
 
 /** The endpoints of currencies. */
@@ -30,16 +30,13 @@ final class CurrencyEndpoints {
                     new Verb.Ask<>(
                             RecordEndpoint.result(Listed.class),
                             request -> Read.good(new Verb.Inquiry<>(Route.lowest(request.tenant()), LIST)))),
-            WalletEndpoints.operate(
-                    122,
-                    Endpoint.Method.PUT,
-                    "/v1/currencies/{code}",
-                    "Registers a currency",
-                    List.of(WalletFields.CODE, WalletFields.SCALE, WalletFields.NAME),
-                    new Verb.Submit<>(
-                            RecordEndpoint.result(CurrencyDocument.class),
-                            WalletResults.DONE_OR_CREATED,
-                            CurrencyEndpoints::register)));
+            RecordEndpoint.put(122, "/v1/currencies/{code}", Endpoint.Scope.OPERATE, "Registers a currency")
+                    .serves(
+                            NewCurrency.class,
+                            form -> new Verb.Submit<>(
+                                    RecordEndpoint.result(CurrencyDocument.class),
+                                    WalletResults.DONE_OR_CREATED,
+                                    request -> Read.good(form.read(request).register()))));
 
     private CurrencyEndpoints() {}
 
@@ -56,13 +53,18 @@ final class CurrencyEndpoints {
         return new Listed(state.registry().edition(), state.registry().number(), all);
     }
 
-    private static Read<Verb.Intent<Wallets>> register(Request request) {
-        return Read.good(new Verb.Intent<>(
-                Route.shared(request.tenant()),
-                new CurrencyCommand.RegisterCurrency(
-                        0,
-                        Math.toIntExact(request.get(WalletFields.SCALE)),
-                        request.get(WalletFields.CODE),
-                        request.get(WalletFields.NAME))));
+    private record NewCurrency(
+            @Tenant int tenant,
+
+            @Property(pattern = Described.CODE, max = 12, example = "XYZ")
+            String code,
+
+            @Property(max = 9, example = "3") int scale,
+
+            @Property(min = 1, max = 100, example = "Example point")
+            String name) {
+        Verb.Intent<Wallets> register() {
+            return new Verb.Intent<>(Route.shared(tenant), new CurrencyCommand.RegisterCurrency(0, scale, code, name));
+        }
     }
 }

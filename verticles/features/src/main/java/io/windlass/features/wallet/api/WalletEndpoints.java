@@ -34,16 +34,6 @@ public final class WalletEndpoints {
                 number, Endpoint.Method.GET, path, Endpoint.Scope.READ, summary, fields, Optional.empty(), verb);
     }
 
-    static Endpoint<Wallets> operate(
-            int number,
-            Endpoint.Method method,
-            String path,
-            String summary,
-            List<Field<?>> fields,
-            Verb.Single<Wallets> verb) {
-        return new Endpoint<>(number, method, path, Endpoint.Scope.OPERATE, summary, fields, Optional.empty(), verb);
-    }
-
     /** Stands for a request whose command older nodes would misread. */
     static Read<Verb.Intent<Wallets>> tooNew(Request request) {
         return Read.good(new Verb.Intent<>(Route.at(0), new AwaitFormat(request.tenant())));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The bodies of the wallet's answers, each declared once. */
 final class WalletResults {
-    private static final Member CODE = Member.of("currency", new Result.Value(WalletFields.CODE.type(), "USD"));
+    private static final Member CODE = Member.of(WalletFields.CURRENCY);
     private static final Member AMOUNT = amount("amount", "25.00");
     static final Member POSITION = Member.of("position", Shapes.position());
     static final Member TIME = Member.of("time", Shapes.time());

@@ -11,6 +11,7 @@ import java.lang.annotation.RetentionPolicy;
 
 /** The properties that several of the wallet's answers share. */
 public interface Described {
+    String CODE = "^[A-Z][A-Z0-9]{2,11}$";
     String AMOUNT = "^-?[0-9]+(\\.[0-9]{1,9})?$";
 
     /** An amount or a balance as decimal text. */
@@ -25,7 +26,7 @@ public interface Described {
 
     /** The code of a currency. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Property(pattern = "^[A-Z][A-Z0-9]{2,11}$", max = 12, example = "USD")
+    @Property(pattern = CODE, max = 12, example = "USD")
     @interface CurrencyCode {}
 
     /** The number of a partition as text. */

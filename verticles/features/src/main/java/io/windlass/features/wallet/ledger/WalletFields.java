@@ -28,12 +28,9 @@ public final class WalletFields {
     public static final TokenType USUAL_ID = FieldTypes.token(" !#-\\[\\]-~", " !#-\\[\\]-~", 1, 200, INVALID_ID);
 
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
-    private static final FieldType<String> CODE_TYPE =
-            FieldTypes.token("A-Z", "A-Z0-9", 3, 12, FieldType.INVALID_FIELD);
     private static final FieldType<String> KNOWN_CODE_TYPE =
             FieldTypes.token("A-Z", "A-Z0-9", 3, 12, Amounts.UNKNOWN_CURRENCY);
     private static final int REASON_MAX = 200;
-    private static final int NAME_MAX = 100;
     private static final long HOLD_SECONDS_MAX = 90 * 86_400;
 
     public static final Field<String> ACCOUNT_ID = Field.path("account_id", ID_TYPE, "alice");
@@ -87,10 +84,6 @@ public final class WalletFields {
     public static final Field<String> PART = Field.optional("amount", Amounts.text(), "5.00");
     public static final Field<Boolean> FINAL = Field.optional("final", FieldTypes.flag(), "true");
 
-    public static final Field<String> CODE = Field.path("code", CODE_TYPE, "XYZ");
-    public static final Field<Long> SCALE = Field.body("scale", FieldTypes.whole(0, 9), "3");
-    public static final Field<String> NAME = Field.body("name", currencyName(), "Example point");
-
     /** The wallet's own error codes for malformed requests. */
     public static final List<String> MALFORMED_CODES = List.of(
             INVALID_ID,
@@ -117,10 +110,6 @@ public final class WalletFields {
     /** The id of a request that moves or reserves money. */
     public static Field<String> id(String example) {
         return Field.body("transaction_id", ID_TYPE, example).orElse("missing-transaction-id");
-    }
-
-    private static FieldType<String> currencyName() {
-        return FieldTypes.text("^[^\\x00-\\x1f\\x7f]{1," + NAME_MAX + "}$", NAME_MAX, FieldType.INVALID_FIELD);
     }
 
     private static final class DayType implements FieldType<LocalDate> {
