@@ -3,10 +3,12 @@ package io.windlass.server.it.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.edge.disk.FileView;
 import io.windlass.server.LocalNode;
 import io.windlass.server.PlacedNodes;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.it.friends.LivePhone;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import java.io.IOException;
@@ -35,6 +37,25 @@ class EmptyGroupsTest {
         Files.writeString(directory.resolve("groups"), "live=2\nqueue=1\nmetrics=1\n", StandardOpenOption.APPEND);
         try (LocalNode node = new LocalNode(directory, List.of("groups.live.partitions=2"))) {
             readAll(node.client()).forEach((path, answer) -> assertEquals(answer, before.get(path), path));
+        }
+    }
+
+    @Test
+    void aWebSocketCreatesItsGroupWithItsFirstMessage() throws Exception {
+        try (LocalNode node = new LocalNode(directory, List.of())) {
+            Client http = node.client();
+            LivePhone ann = LivePhone.of(http, "ann");
+            LivePhone ben = LivePhone.of(http, "ben");
+            assertEquals(List.of(1), GroupCounts.partitions(new FileView(directory)));
+
+            ann.moveTo(10, 10);
+            ann.moveTo(37.5, 127);
+            ann.await("snapshot", "");
+            http.put("/v1/users/ann/friends/ben", "{}");
+            http.post("/v1/locations", "{\"locations\":[{\"user\":\"ben\",\"latitude\":37.51,\"longitude\":127}]}")
+                    .expect(200);
+            ben.await("snapshot", "");
+            Await.untilAsserted(() -> http.get("/v1/users/ann/friends/nearby").has("/friends/0/distance_m", "1112.3"));
         }
     }
 

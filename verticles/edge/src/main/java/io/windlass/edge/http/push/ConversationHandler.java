@@ -6,15 +6,14 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.connection.PushConnection;
+import io.windlass.edge.http.connection.TextSocket;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.DeskFinder;
-import io.windlass.kernel.signal.OpenDesk;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -46,75 +45,81 @@ record ConversationHandler<S>(
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
         desks.isUnfounded(feature, isUnfounded -> {
-            if (!isUnfounded || request.canUpgradeToWebSocket()) {
-                findDesk(request, read);
+            if (isUnfounded) {
+                connect(request, read, this::awaitGroup);
                 return;
             }
-            request.resume();
-            Responder.attempt(request.response(), () -> stream(request, events -> awaitGroup(request, events, read)));
+            desks.find(
+                    feature,
+                    found -> found.ifPresentOrElse(
+                            desk -> connect(request, read, client -> client.join(desk)),
+                            () -> Responder.send(request.resume().response(), StreamReader.STARTING)));
         });
     }
 
-    /** A client that can only listen creates no group: its stream is silent until a write has done so. */
-    private void awaitGroup(HttpServerRequest request, EventStream events, Request read) {
+    /** Listening creates no group: the connection is silent until a write has done so. */
+    private void awaitGroup(LiveConnection client) {
+        if (!client.isWaiting()) {
+            return;
+        }
         Vertx.currentContext()
                 .owner()
                 .setTimer(
                         LOOK_MILLIS,
                         timer -> desks.isUnfounded(feature, isUnfounded -> {
-                            Consumer<Optional<OpenDesk>> onDesk = found -> {
-                                if (!request.response().closed()
-                                        && !request.response().ended()) {
-                                    found.ifPresentOrElse(
-                                            desk -> begin(events, read, desk), () -> awaitGroup(request, events, read));
-                                }
-                            };
                             if (isUnfounded) {
-                                onDesk.accept(Optional.empty());
+                                awaitGroup(client);
                             } else {
-                                desks.find(feature, onDesk);
+                                desks.find(
+                                        feature,
+                                        found -> found.ifPresentOrElse(client::join, () -> awaitGroup(client)));
                             }
                         }));
     }
 
-    private void findDesk(HttpServerRequest request, Request read) {
-        desks.find(feature, desk -> {
-            request.resume();
-            Responder.attempt(request.response(), () -> begin(request, read, desk));
+    private void connect(HttpServerRequest request, Request read, Consumer<LiveConnection> onOpen) {
+        request.resume();
+        if (request.response().closed()) {
+            // The client has already disconnected, so a close handler would never run.
+            return;
+        }
+        Responder.attempt(request.response(), () -> {
+            if (request.canUpgradeToWebSocket()) {
+                // One write is in flight at a time: a slow client gets the newest state, not a backlog.
+                connections.upgrade(request, 0, socket -> {
+                    LiveConnection client = begin(socket, read);
+                    onOpen.accept(client);
+                    socket.read(messageBytesMax, message -> hear(client, socket, message));
+                });
+            } else if (request.method().equals(HttpMethod.HEAD)) {
+                request.response().end();
+            } else {
+                EventStream events = new EventStream(request);
+                events.heartbeat();
+                onOpen.accept(begin(events, read));
+            }
         });
     }
 
-    private void begin(HttpServerRequest request, Request read, Optional<OpenDesk> found) {
-        if (found.isEmpty()) {
-            Responder.send(request.response(), StreamReader.STARTING);
-        } else if (request.response().closed()) {
-            // The client has already disconnected, so a close handler would never run.
+    /** A message creates the group, and the later ones wait for that. */
+    private void hear(LiveConnection client, TextSocket socket, byte[] message) {
+        if (!client.isWaiting()) {
+            client.hear(socket, message);
             return;
-        } else if (request.canUpgradeToWebSocket()) {
-            // One write is in flight at a time: a slow client gets the newest state, not a backlog.
-            connections.upgrade(request, 0, socket -> {
-                LiveConnection client = begin(socket, read, found.get());
-                socket.read(messageBytesMax, message -> client.hear(socket, message));
-            });
-        } else {
-            stream(request, events -> begin(events, read, found.get()));
         }
+        socket.pause();
+        desks.find(feature, found -> {
+            found.ifPresentOrElse(client::join, socket::sendAway);
+            if (!socket.isClosed()) {
+                client.hear(socket, message);
+            }
+            socket.resume();
+        });
     }
 
-    private static void stream(HttpServerRequest request, Consumer<EventStream> onOpen) {
-        if (request.method().equals(HttpMethod.HEAD)) {
-            request.response().end();
-        } else {
-            EventStream events = new EventStream(request);
-            events.heartbeat();
-            onOpen.accept(events);
-        }
-    }
-
-    private LiveConnection begin(PushConnection connection, Request read, OpenDesk desk) {
-        LiveConnection client = new LiveConnection(connection, desk);
-        client.begin(verb.opening().open(desk.desk(), read, client), live.opened(connection));
-        desk.wake();
+    private LiveConnection begin(PushConnection connection, Request read) {
+        LiveConnection client = new LiveConnection(connection, verb, read);
+        client.begin(live.opened(connection));
         return client;
     }
 }

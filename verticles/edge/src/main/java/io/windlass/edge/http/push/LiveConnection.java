@@ -7,6 +7,8 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.signals.LiveMeters;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.signal.Conversation;
 import io.windlass.kernel.signal.LiveClient;
@@ -14,6 +16,7 @@ import io.windlass.kernel.signal.OpenDesk;
 import io.windlass.kernel.signal.SharedMessage;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Joins the connection of a client with its conversation at a signal desk. Used on its event loop.
@@ -22,28 +25,47 @@ final class LiveConnection implements LiveClient {
     private static final int MISTAKES_MAX = 100;
 
     private final PushConnection connection;
-    private final OpenDesk desk;
+    private final Verb.Converse<?> verb;
+    private Request request;
+    private OpenDesk desk;
     private Conversation conversation;
     private int mistakes;
 
-    LiveConnection(PushConnection connection, OpenDesk desk) {
+    LiveConnection(PushConnection connection, Verb.Converse<?> verb, Request request) {
         this.connection = connection;
-        this.desk = desk;
+        this.verb = verb;
+        this.request = request;
     }
 
-    /** Tells {@code opened} when the client has caught up, and when it has gone. */
-    void begin(Conversation opened, Runnable onClose) {
-        conversation = opened;
-        connection.begin(
-                () -> {
-                    opened.ready();
-                    desk.wake();
-                },
-                () -> {
-                    onClose.run();
-                    opened.close();
-                    desk.wake();
-                });
+    /** Tells the conversation when the client has caught up, and when it has gone. */
+    void begin(Runnable onClose) {
+        connection.begin(() -> tell(Conversation::ready), () -> {
+            request = null;
+            onClose.run();
+            tell(Conversation::close);
+        });
+    }
+
+    /** Whether the client is connected, and has no desk yet. */
+    boolean isWaiting() {
+        return request != null;
+    }
+
+    /** Opens the conversation, if the client waits for that. */
+    void join(OpenDesk found) {
+        if (isWaiting()) {
+            desk = found;
+            conversation = verb.opening().open(desk.desk(), request, this);
+            request = null;
+            desk.wake();
+        }
+    }
+
+    private void tell(Consumer<Conversation> news) {
+        if (conversation != null) {
+            news.accept(conversation);
+            desk.wake();
+        }
     }
 
     @Override
