@@ -25,7 +25,8 @@ x-settings: &settings
   # Only containers of this project's network reach the port between the nodes.
   WINDLASS_PEERS_NODES: node-1=node-1:7100,node-2=node-2:7100,node-3=node-3:7100
   WINDLASS_PEERS_LISTEN: 0.0.0.0
-  WINDLASS_GROUPS_MONEY_PARTITIONS: "3"
+  # Fixed at the first start. A cluster that began with the file of 0.3.0 needs 3.
+  WINDLASS_GROUPS_MONEY_PARTITIONS: "1"
   WINDLASS_PEERS_REPLICAS: "3"
   WINDLASS_PEERS_TLS_AUTHORITY: /tls/authority.crt
   WINDLASS_PEERS_TLS_NAMES: all

@@ -125,7 +125,8 @@ spec:
                 windlass-0=windlass-0.windlass-peers:7100, windlass-1=windlass-1.windlass-peers:7100,
                 windlass-2=windlass-2.windlass-peers:7100, $(WINDLASS_NODE_ID)=$(WINDLASS_NODE_ID).windlass-peers:7100
             - {name: WINDLASS_PEERS_LISTEN, value: 0.0.0.0}
-            - {name: WINDLASS_GROUPS_MONEY_PARTITIONS, value: "3"}
+            # Fixed at the first start. A cluster that began with the file of 0.3.0 needs 3.
+            - {name: WINDLASS_GROUPS_MONEY_PARTITIONS, value: "1"}
             - {name: WINDLASS_PEERS_REPLICAS, value: "3"}
             - {name: WINDLASS_PEERS_TLS_NAMES, value: "all"}
             - {name: WINDLASS_PEERS_TLS_AUTHORITY, value: "/etc/windlass/tls/authority.crt"}

@@ -76,7 +76,7 @@ class ContainerSettingsTest {
         assertEquals(node, peers.node());
         assertEquals(node.equals("windlass-3") ? 4 : 3, peers.names().size());
         assertEquals(3, peers.placement().replicas());
-        assertEquals("3", settings.text(Setting.GROUPS_MONEY_PARTITIONS), "an empty node must fit a released cluster");
+        assertEquals("1", settings.text(Setting.GROUPS_MONEY_PARTITIONS), "as in conf/cluster.yaml");
         assertTrue(peers.tls().orElseThrow().own().key().endsWith("/" + node + ".key"));
         assertEquals(peers.tls().orElseThrow().own().certificate(), settings.text(Setting.HTTP_TLS_CERTIFICATE));
         assertTrue(QueueConfig.of(settings, Optional.empty()).advertised().isPresent());
