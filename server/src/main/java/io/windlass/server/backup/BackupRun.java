@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** Makes one backup, in a directory or in a repository. */
 record BackupRun(BackupSource source, BackupProgress progress) {
@@ -59,8 +60,29 @@ record BackupRun(BackupSource source, BackupProgress progress) {
         ChunkWriter writer = new ChunkWriter(repository, lease);
         DirectoryCopy.Copied copied = copy(writer, writer.earlier());
         String id = Repository.newId(now);
-        BackupManifest manifest = writer.publish(id, cluster(), manifest(copied, writer.written()));
-        return new Made(id, manifest, copied, writer.addedBytes(), source.damage());
+        StoredBackup backup = writer.finish(id, cluster(), manifest(copied, writer.written()));
+        if (isOvertaken(repository, backup)) {
+            try (Shipment shipment = new Shipment(source, ShippedLog.of(backup))) {
+                shipment.run(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+            }
+        }
+        writer.publish(backup);
+        return new Made(id, backup.manifest(), copied, writer.addedBytes(), source.damage());
+    }
+
+    /** Whether money was shipped to the previous backup meanwhile, which a restore of this one would lose. */
+    private static boolean isOvertaken(Repository repository, StoredBackup backup) throws IOException {
+        Optional<StoredBackup> previous = repository.newest(one -> one.cluster().equals(backup.cluster()));
+        try {
+            return previous.isPresent()
+                    && Instant.parse(ShippedLog.of(previous.get())
+                                    .tail()
+                                    .manifest()
+                                    .moment())
+                            .isAfter(backup.time());
+        } catch (VerbFailure damagedLog) {
+            return true;
+        }
     }
 
     /** The id of the cluster whose data it copies. */

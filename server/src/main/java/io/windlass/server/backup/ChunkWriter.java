@@ -88,20 +88,23 @@ final class ChunkWriter implements CopyTarget {
         return addedBytes;
     }
 
-    /** Writes the last chunk and then the manifest, with which the backup exists. */
-    BackupManifest publish(String id, String cluster, BackupManifest plain) throws IOException {
+    /** Writes the last chunk. The backup can then be read, but is not listed. */
+    StoredBackup finish(String id, String cluster, BackupManifest plain) throws IOException {
         flush();
-        BackupManifest manifest = plain.with(new BackupManifest.Stored(cluster, chunks));
+        return new StoredBackup(repository.store(), id, plain.with(new BackupManifest.Stored(cluster, chunks)));
+    }
+
+    /** Writes the manifest, with which the backup exists. */
+    void publish(StoredBackup backup) throws IOException {
         lease.check();
-        repository.publish(id, manifest);
+        repository.publish(backup.id(), backup.manifest());
         try {
             lease.check();
         } catch (IOException late) {
             // Its chunks may have been deleted while the manifest was on its way.
-            repository.delete(id);
+            repository.delete(backup.id());
             throw late;
         }
-        return manifest;
     }
 
     private void flush() throws IOException {

@@ -204,7 +204,7 @@ class RepositoryTest {
 
     private String publish(ChunkWriter writer, String cluster) throws IOException {
         String id = Repository.newId(START.plusSeconds(made++));
-        writer.publish(id, cluster, new BackupManifest(START.toString(), "1:1", writer.written()));
+        writer.publish(writer.finish(id, cluster, new BackupManifest(START.toString(), "1:1", writer.written())));
         return id;
     }
 
