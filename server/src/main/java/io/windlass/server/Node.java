@@ -37,6 +37,7 @@ import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -104,7 +105,7 @@ final class Node {
         live.register(registry);
         OutboundWiring out =
                 new OutboundWiring(vertx, service, features, config.access().egress());
-        this.access = new NodeAccess(config, out, registry);
+        this.access = new NodeAccess(config, out, data::clusterId, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), registry);
         engines.announce(service, features, metrics.outside());
@@ -116,10 +117,17 @@ final class Node {
         return new NodeScrub(
                 disk,
                 config.groups().scrubNanos(),
-                metrics::repair,
-                live::repair,
-                counts,
-                file -> partitions.renewJournals());
+                Map.of(
+                        "metrics",
+                        metrics::repair,
+                        "trails",
+                        live::repair,
+                        "archive",
+                        storage::repair,
+                        "groups",
+                        file -> counts.repair(),
+                        "journal",
+                        file -> partitions.renewJournals()));
     }
 
     private void join(PeerNetwork others) {

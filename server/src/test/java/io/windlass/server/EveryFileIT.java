@@ -111,6 +111,29 @@ class EveryFileIT {
     }
 
     @Test
+    void theRecordsOfStoredFilesAreWrittenAgainFromTheStore() throws IOException {
+        Path data = directory.resolve("data");
+        List<String> storing = new ArrayList<>(SMALL);
+        storing.add("log.archive.store=" + directory.resolve("store"));
+        try (LocalNode node = new LocalNode(data, SMALL)) {
+            fill(node.client(), data);
+        }
+        try (LocalNode node = new LocalNode(data, storing)) {
+            age(node.client(), data);
+            awaitKinds(data, "stored file");
+        }
+        Predicate<String> isRecord = path -> path.endsWith(".stored");
+        eachFlipIsFound(data, isRecord);
+        flipAll(data, isRecord);
+        try (LocalNode node = new LocalNode(data, storing)) {
+            Await.until(() -> damaged(data), List::isEmpty);
+            MainFlow.WALLET.verify(node.client(), "a");
+        }
+        awaitKinds(data, "stored file");
+        verify(data).done();
+    }
+
+    @Test
     @Tag("release")
     void aNodeOfAClusterBecomesWholeByItself() throws IOException {
         String[] settings =

@@ -72,4 +72,10 @@ final class ArchiveMover {
             offloadFailure = why;
         }
     }
+
+    void repair(String record) throws IOException {
+        if (offload.isPresent()) {
+            offload.get().repair(record);
+        }
+    }
 }

@@ -16,6 +16,7 @@ import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.StoreConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -100,5 +101,10 @@ public final class NodeStorage {
 
     private void repeat(Runnable work, long seconds) {
         var unused = threads.scheduleWithFixedDelay(work, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    /** Writes the damaged record of a stored file again. */
+    public void repair(Path record) throws IOException {
+        mover.repair(record.toString());
     }
 }

@@ -29,7 +29,7 @@ public final class DataFiles {
                             new FileKind("copy of groups", GroupCounts.COPY, FileCheck::ofTrailer, Repair.REWRITE),
                             // Without it, a start would take the data for that of another cluster.
                             new FileKind("placement", "placement/current", FileCheck::ofTrailer, Repair.NONE),
-                            new FileKind("stored file", "archive/.+[.]stored", StoredView::check, Repair.NONE),
+                            new FileKind("stored file", "archive/.+[.]stored", StoredView::check, Repair.REWRITE),
                             new FileKind("leftover note", "archive/leftovers/[^/]+", StoredView::check, Repair.DELETE),
                             FileKind.unchecked("draft", "(metrics|trails)/.+[.](draft|new)"),
                             // A node reads only the names of these.

@@ -8,7 +8,6 @@ import io.windlass.edge.disk.FileView;
 import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.kernel.scrub.FileKind;
 import io.windlass.kernel.scrub.Scrub;
-import io.windlass.server.config.GroupCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,12 +31,10 @@ public final class NodeScrub implements Scrub.Owner {
         void repair(Path file) throws IOException;
     }
 
-    public NodeScrub(
-            FileDisk disk, long intervalNanos, Store samples, Store locations, GroupCounts counts, Store journals) {
+    public NodeScrub(FileDisk disk, long intervalNanos, Map<String, Store> stores) {
         this.disk = disk;
         this.files = new FileView(disk.root());
-        this.stores =
-                Map.of("metrics", samples, "trails", locations, "groups", file -> counts.repair(), "journal", journals);
+        this.stores = stores;
         this.scrub = new Scrub(files, thread, DataFiles.KINDS, intervalNanos, this);
     }
 

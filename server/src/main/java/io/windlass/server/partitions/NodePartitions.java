@@ -190,9 +190,9 @@ public final class NodePartitions {
             service.expect(partition.verticle());
             deployed = deployed.compose(done -> partition.deploy());
         }
-        // The rest of a start writes to money, except on a single node with one partition.
-        boolean mustOpen = group.equals(config.money())
-                && (own.size() > 1 || config.peers().names().size() > 1);
+        // In a cluster, the rest of a start needs the format that money has logged.
+        boolean mustOpen =
+                group.equals(config.money()) && config.peers().names().size() > 1;
         OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
             service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
             align(group);

@@ -8,9 +8,8 @@ import org.slf4j.LoggerFactory;
 /** Logs the work on a partition's files that has no meter. */
 abstract class FileNews implements PartitionObserver {
     private static final Logger LOG = LoggerFactory.getLogger(FileNews.class);
-    private static final double NANOS_PER_SECOND = 1e9;
 
-    private final int partition;
+    final int partition;
 
     FileNews(int partition) {
         this.partition = partition;
@@ -24,15 +23,12 @@ abstract class FileNews implements PartitionObserver {
     @Override
     public void sealed(int rows, long sequence, long nanos) {
         LOG.info(
-                "{}",
-                String.format(
-                        Locale.ROOT,
-                        "partition %d put %d ids up to %d:%d into a file in %.3f s",
-                        partition,
-                        rows,
-                        partition,
-                        sequence,
-                        nanos / NANOS_PER_SECOND));
+                "partition {} put {} ids up to {}:{} into a file in {} s",
+                partition,
+                rows,
+                partition,
+                sequence,
+                seconds(nanos));
     }
 
     @Override
@@ -48,5 +44,9 @@ abstract class FileNews implements PartitionObserver {
     @Override
     public void finalFileFailed(Exception why) {
         LOG.warn("partition {} could not write a file and will retry: {}", partition, why.toString());
+    }
+
+    static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.3f", nanos / 1e9);
     }
 }

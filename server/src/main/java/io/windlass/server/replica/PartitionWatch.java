@@ -14,7 +14,6 @@ import io.windlass.kernel.raft.transfer.FilesReplacedException;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -24,10 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class PartitionWatch extends FileNews {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionWatch.class);
 
-    private static final double NANOS_PER_SECOND = 1e9;
-
     private final String node;
-    private final int partition;
+
     private final NodeService service;
     private final PartitionMeters meters;
     private final MemoryPool tables;
@@ -41,8 +38,7 @@ public final class PartitionWatch extends FileNews {
     private Consumer<Duration> onStopped = pause -> {};
     private Runnable onBack = () -> {};
     private Optional<PartitionFailure> lastFailure = Optional.empty();
-    private final long startNanos = System.nanoTime();
-    private long replayFromNanos = startNanos;
+    private long replayFromNanos = System.nanoTime();
     private final LeaderNews leaders;
     private volatile ReplicaStatus standing;
     private volatile Optional<Throwable> damage = Optional.empty();
@@ -53,7 +49,7 @@ public final class PartitionWatch extends FileNews {
     public PartitionWatch(String node, int partition, NodeService service, PartitionMeters meters, MemoryPool tables) {
         super(partition);
         this.node = node;
-        this.partition = partition;
+
         this.leaders = new LeaderNews(partition);
         this.standing = ReplicaStatus.atStart(partition);
         this.service = service;
@@ -115,30 +111,24 @@ public final class PartitionWatch extends FileNews {
     public void restored(long sequence, long bytes, long nanos) {
         beginReplay();
         LOG.info(
-                "{}",
-                String.format(
-                        Locale.ROOT,
-                        "partition %d loaded the snapshot at %d:%d, %d bytes in %.3f s",
-                        partition,
-                        partition,
-                        sequence,
-                        bytes,
-                        nanos / NANOS_PER_SECOND));
+                "partition {} loaded the snapshot at {}:{}, {} bytes in {} s",
+                partition,
+                partition,
+                sequence,
+                bytes,
+                seconds(nanos));
     }
 
     @Override
     public void snapshotMade(long sequence, long bytes, long nanos) {
         meters.snapshotMade(nanos);
         LOG.info(
-                "{}",
-                String.format(
-                        Locale.ROOT,
-                        "partition %d made a snapshot at %d:%d, %d bytes in %.3f s",
-                        partition,
-                        partition,
-                        sequence,
-                        bytes,
-                        nanos / NANOS_PER_SECOND));
+                "partition {} made a snapshot at {}:{}, {} bytes in {} s",
+                partition,
+                partition,
+                sequence,
+                bytes,
+                seconds(nanos));
     }
 
     @Override
@@ -217,17 +207,14 @@ public final class PartitionWatch extends FileNews {
     @Override
     public void recovered(long frames, long replayed) {
         restarts.recovered(System.nanoTime());
-        double seconds = (System.nanoTime() - replayFromNanos) / NANOS_PER_SECOND;
+        long nanos = System.nanoTime() - replayFromNanos;
         LOG.info(
-                "{}",
-                String.format(
-                        Locale.ROOT,
-                        "partition %d replayed %d frames with %d events in %.3f s (%.0f events/s)",
-                        partition,
-                        frames,
-                        replayed,
-                        seconds,
-                        replayed / seconds));
+                "partition {} replayed {} frames with {} events in {} s ({} events/s)",
+                partition,
+                frames,
+                replayed,
+                seconds(nanos),
+                Math.round(replayed * 1e9 / nanos));
     }
 
     @Override
@@ -380,6 +367,10 @@ public final class PartitionWatch extends FileNews {
                     pause.toSeconds(),
                     failure.words(),
                     failure.cause());
+            if (restarts.isBroken()) {
+                LOG.warn("a cluster rebuilds this replica once most others are sound. If most cannot start,"
+                        + " stop all nodes, back up a sound one, and restore that: it may lack the last writes");
+            }
         }
         lastFailure = Optional.of(failure);
     }

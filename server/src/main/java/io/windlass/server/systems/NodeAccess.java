@@ -11,6 +11,7 @@ import io.windlass.server.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +27,14 @@ public final class NodeAccess {
     private final Callers callers;
 
     /** Creates the callers without loading anything. */
-    public NodeAccess(NodeConfig node, OutboundWiring out, MeterRegistry registry) {
+    public NodeAccess(NodeConfig node, OutboundWiring out, Supplier<String> cluster, MeterRegistry registry) {
         this.config = node.access();
         this.provider = config.jwt().map(jwt -> new IdentityProvider(out.vertx(), jwt, ProviderKeys.source(out, jwt)));
         KeysFeature keys = Features.find(out.features(), KeysFeature.class);
         this.callers = new Callers(
                 node.http().keys(),
                 node.http()::quota,
-                new StoredAccess(out.vertx(), out.service(), keys, registry),
+                new StoredAccess(out.vertx(), out.service(), keys, cluster, registry),
                 provider,
                 config.isLegacy());
         callers.refused().register(registry);

@@ -13,6 +13,7 @@ import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +28,13 @@ final class StoredAccess implements KeyLog {
     private final Context home;
     private final NodeService service;
     private final KeysFeature feature;
+    private final Supplier<String> cluster;
     private final Counter unrecorded;
+    private volatile boolean isLoaded;
 
-    StoredAccess(Vertx vertx, NodeService service, KeysFeature feature, MeterRegistry registry) {
+    StoredAccess(
+            Vertx vertx, NodeService service, KeysFeature feature, Supplier<String> cluster, MeterRegistry registry) {
+        this.cluster = cluster;
         this.vertx = vertx;
         this.home = vertx.getOrCreateContext();
         this.service = service;
@@ -41,11 +46,25 @@ final class StoredAccess implements KeyLog {
 
     @Override
     public Optional<KeyRing> ring() {
-        if (!service.knows(feature)) {
-            return Optional.empty();
+        if (!isLoaded) {
+            // A replay that has stopped at damage may lack revocations.
+            if (service.outage(feature).isPresent()) {
+                return Optional.empty();
+            }
+            isLoaded = true;
         }
         KeyRing ring = service.shared(KeyRing.class);
         return Optional.of(ring == null ? KeyRing.EMPTY : ring);
+    }
+
+    @Override
+    public String outage() {
+        return service.outage(feature).orElse("try again");
+    }
+
+    @Override
+    public String cluster() {
+        return cluster.get();
     }
 
     @Override

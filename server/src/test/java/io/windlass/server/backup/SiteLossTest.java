@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.disk.DirectoryStore;
+import io.windlass.edge.disk.FileView;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.server.LocalNode;
 import io.windlass.server.cli.VerbRun;
@@ -20,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +68,59 @@ class SiteLossTest {
         VerbRun.of("backup", "--data", at("data"), "--to", at("copy"), "--keep", "1")
                 .done();
         assertEquals(List.of(), repository.store().list(ShippedLog.FOLDER));
+    }
+
+    @Test
+    void aLongBackupHasTheMoneyThatWasShippedMeanwhile() throws IOException {
+        Repository repository = new Repository(new DirectoryStore(place.resolve("copy")));
+        List<String> shipping = List.of("backup.to=" + at("copy"), "backup.log.seconds=1");
+        try (LocalNode node = new LocalNode(place.resolve("data"), shipping)) {
+            Books books = new Books(node.client()).open();
+            Await.until(() -> repository.ids().size() == 1);
+            Instant begun = Instant.now();
+            BackupSource source =
+                    BackupSource.of(new FileView(place.resolve("data")), any -> repository.store(), Optional.empty());
+            BackupRun slow = new BackupRun(source, (partition, frames, of) -> {
+                books.pay(0, 10, 1);
+                Await.until(() -> {
+                    node.client().put("/v1/accounts/a" + System.nanoTime(), "{\"currency\":\"USD\"}");
+                    return Instant.parse(tail(repository).manifest().moment()).isAfter(begun);
+                });
+            });
+            try (Lease lease = Lease.take(repository.store(), Lease.Work.BACKUP, Set.of(), System::currentTimeMillis)
+                    .orElseThrow()) {
+                slow.to(repository, lease, begun);
+            }
+            restore("all");
+        }
+        assertEquals(10, transfersIn(place.resolve("all")));
+
+        String manifest = tail(repository).folder() + "/manifest";
+        repository.store().put(manifest, new byte[1]);
+        VerbRun.of("restore", "--from", at("copy"), "--data", at("base")).refused(3, "delete it");
+        repository.store().delete(manifest);
+        assertEquals(0, transfersIn(restore("base")));
+    }
+
+    @Test
+    void aSurvivorThatNamesItsClusterIsRefusedAfterARestore() throws IOException {
+        String header = "Windlass-Cluster";
+        String old;
+        try (LocalNode node = new LocalNode(place.resolve("data"), List.of())) {
+            old = new Books(node.client()).open().http().get("/v1/info").at("/cluster_id");
+            backUp();
+        }
+        try (LocalNode node = new LocalNode(restore("again"), List.of())) {
+            Client http = node.client();
+            for (String path : List.of("/v1/events?from=1:2", "/v1/topics/jobs")) {
+                http.startGet(path, header, old).join().expect(400).has("/code", "unknown-position");
+            }
+            String freeze = "/v1/accounts/c0/freeze";
+            String body = "{\"if_version\":1}";
+            http.post(freeze, body, header, old).expect(400).has("/code", "unknown-position");
+            http.post(freeze, body, header, http.get("/v1/info").at("/cluster_id"))
+                    .expect(200);
+        }
     }
 
     @Test

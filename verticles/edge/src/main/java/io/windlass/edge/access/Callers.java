@@ -76,6 +76,10 @@ public final class Callers {
         return log.ring().isPresent();
     }
 
+    public KeyLog log() {
+        return log;
+    }
+
     /** The count and the log of refused credentials. */
     public RefusedCredentials refused() {
         return refused;

@@ -34,4 +34,14 @@ public interface KeyLog extends AuditTrail {
 
     /** Gives the cluster a secret for tokens unless it has one; answers on the calling loop. */
     void setTokenSecret(Consumer<Answer> onAnswer);
+
+    /** The reason why {@link #ring} is empty. */
+    default String outage() {
+        return "";
+    }
+
+    /** The id of the cluster that writes the log; empty until the node knows it. */
+    default String cluster() {
+        return "";
+    }
 }

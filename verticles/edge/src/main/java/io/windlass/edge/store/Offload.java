@@ -21,6 +21,9 @@ public final class Offload {
     /** A read of one old event fetches this much. */
     private static final int CHUNK_BYTES = 512 << 10;
 
+    /** The copy of a file's record, beside its chunks. */
+    private static final String RECORD = "/record";
+
     private static final Logger LOG = LoggerFactory.getLogger(Offload.class);
 
     private final FileDisk disk;
@@ -78,6 +81,16 @@ public final class Offload {
         }
     }
 
+    /** Writes a damaged record again from its copy in the store. Any thread that may wait. */
+    public void repair(String record) throws IOException {
+        ObjectStore store = stores.at(place);
+        for (ObjectStore.Listed object : store.list(node + "/" + record.replace(StoredFile.ENDING, ""))) {
+            if (object.key().endsWith(RECORD)) {
+                records.repair(record, store.get(object.key()).orElseThrow());
+            }
+        }
+    }
+
     private void deleteLeftovers() throws IOException {
         for (StoredFile left : records.leftovers()) {
             try {
@@ -106,6 +119,7 @@ public final class Offload {
         String folder = node + "/" + file.path() + "/" + UUID.randomUUID();
         records.note(new StoredFile(file.path(), place, folder, List.of()));
         StoredFile stored = new StoredFile(file.path(), place, folder, upload(file.path(), folder));
+        stores.at(place).put(folder + RECORD, stored.encode());
         if (records.exchange(stored, version.get()) && file.segment().isPresent()) {
             LOG.info("{} has moved to {}", file.path(), place);
         }

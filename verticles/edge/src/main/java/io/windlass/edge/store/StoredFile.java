@@ -34,20 +34,20 @@ record StoredFile(String path, String place, String folder, List<StoredChunk> ch
     /** The record that a file has at {@code record}; empty if there is none. */
     static Optional<StoredFile> read(ReadableDisk disk, String record) throws IOException {
         Optional<byte[]> content = disk.read(record);
-        if (content.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> lines =
-                new String(content.get(), StandardCharsets.UTF_8).lines().toList();
+        return content.isEmpty() ? Optional.empty() : Optional.of(decode(record, content.get()));
+    }
+
+    static StoredFile decode(String record, byte[] content) throws IOException {
+        List<String> lines = new String(content, StandardCharsets.UTF_8).lines().toList();
         int last = lines.size() - 1;
         if (last < HEAD_LINES
                 || !lines.get(0).equals(FORMAT)
-                || !Arrays.equals(sealed(lines.subList(0, last)), content.get())) {
+                || !Arrays.equals(sealed(lines.subList(0, last)), content)) {
             throw new StoredFileException("the file " + record + " is damaged");
         }
         List<StoredChunk> chunks =
                 lines.subList(HEAD_LINES, last).stream().map(StoredChunk::parse).toList();
-        return Optional.of(new StoredFile(lines.get(1), lines.get(2), lines.get(3), chunks));
+        return new StoredFile(lines.get(1), lines.get(2), lines.get(3), chunks);
     }
 
     byte[] encode() {

@@ -3,6 +3,7 @@ package io.windlass.edge.store;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -24,6 +25,7 @@ import java.util.Optional;
  */
 final class StoredRecords {
     private static final String NOTES = StoredView.ARCHIVE + "leftovers";
+    private static final int CHECKSUM_LINE_BYTES = 9;
 
     private final FileDisk disk;
 
@@ -75,6 +77,20 @@ final class StoredRecords {
         }
         disk.unlink(record);
         disk.unlink(path);
+    }
+
+    /**
+     * Replaces a record by a copy whose folder or checksum it still has. Earlier replicas and clusters may have stored
+     * other files under the same path.
+     */
+    synchronized void repair(String record, byte[] copy) throws IOException {
+        String remains = new String(disk.read(record).orElseThrow(), StandardCharsets.UTF_8);
+        String folder = StoredFile.decode(record, copy).folder();
+        String checksum =
+                new String(copy, copy.length - CHECKSUM_LINE_BYTES, CHECKSUM_LINE_BYTES, StandardCharsets.UTF_8);
+        if (remains.contains(folder) || remains.endsWith(checksum)) {
+            disk.replace(record, copy);
+        }
     }
 
     void note(StoredFile file) throws IOException {

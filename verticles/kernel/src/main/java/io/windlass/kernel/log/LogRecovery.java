@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a log from a frame to its end, checks every frame, and cuts a torn tail.
@@ -17,6 +19,7 @@ import java.util.Optional;
  * them. Used by the Raft thread before the log is appended to.
  */
 public final class LogRecovery implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
     private static final int BLOCK_BYTES = 1 << 21;
 
     private final Disk disk;
@@ -85,6 +88,10 @@ public final class LogRecovery implements Closeable {
         long window = (long) settings.unsyncedBytesMax() + settings.frameBytesMax();
         if (Zeros.write(last, offset, Math.min(file.bytes(), offset + window))) {
             last.sync();
+            LOG.warn(
+                    "{} is cut at offset {}: its last write was interrupted, or is damaged",
+                    settings.path(segment),
+                    offset);
         }
         return new LogEnd(segment, offset, nextIndex - 1, evidence.commitIndex());
     }

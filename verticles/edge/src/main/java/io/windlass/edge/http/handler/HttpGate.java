@@ -3,6 +3,7 @@ package io.windlass.edge.http.handler;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.windlass.edge.access.Caller;
@@ -12,6 +13,7 @@ import io.windlass.edge.access.RefusedCredentials;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Permission;
 import java.util.Optional;
@@ -19,8 +21,7 @@ import java.util.Optional;
 /** Admits HTTP requests: authentication, rate limiting and authorization. Used on event loops. */
 public record HttpGate(Callers callers) {
     private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf("windlass-caller");
-    private static final Problem STARTING = Problem.of(new Unavailable(
-            Unavailable.Reason.STARTING, "the node has not loaded its keys yet: /health/ready says why"));
+    private static final CharSequence CLUSTER = HttpHeaders.createOptimized("Windlass-Cluster");
 
     /**
      * The result of admitting a caller.
@@ -35,18 +36,41 @@ public record HttpGate(Callers callers) {
         Optional<Caller> caller = callers.find(credentials);
         if (caller.isPresent()) {
             channel(request.connection()).attr(CALLER).set(caller.get());
-            return new Entry(caller.get(), Optional.empty());
+            return new Entry(caller.get(), checkCluster(request.getHeader(CLUSTER)));
         }
         Caller stranger = callers.stranger();
         if (!callers.isReady()
                 && (credentials.hasToken() || credentials.authorization().isPresent())) {
-            return new Entry(stranger, Optional.of(STARTING));
+            return new Entry(stranger, starting());
         }
         callers.refused()
                 .add(RefusedCredentials.Port.HTTP, request.remoteAddress().hostAddress());
         String why = callers.refusal(credentials);
         return new Entry(
                 stranger, Gate.checkRate(stranger).or(() -> Optional.of(Problem.of(ProblemKind.UNAUTHENTICATED, why))));
+    }
+
+    private Optional<Problem> starting() {
+        return Optional.of(Problem.of(new Unavailable(
+                Unavailable.Reason.STARTING,
+                "the node has not loaded its keys yet: " + callers.log().outage())));
+    }
+
+    /** A restored cluster gives out the positions, offsets and versions of lost writes again. */
+    private Optional<Problem> checkCluster(String expected) {
+        if (expected == null) {
+            return Optional.empty();
+        }
+        String own = callers.log().cluster();
+        if (own.isEmpty()) {
+            return starting();
+        }
+        return own.equals(expected)
+                ? Optional.empty()
+                : Optional.of(Problem.of(new Malformed(
+                        Malformed.UNKNOWN_POSITION,
+                        CLUSTER.toString(),
+                        "this is cluster " + own + ": read positions, offsets and versions again")));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -150,14 +151,15 @@ final class HostedGroups {
 
     /** The refusal while the group of a feature does not serve. */
     Reply starting(Feature<?> feature) {
-        return outage(feature).orElseGet(NodeReplies::starting);
+        return outage(feature)
+                .map(reason -> Reply.of(new Unavailable(Unavailable.Reason.NO_LEADER, reason)))
+                .orElseGet(NodeReplies::starting);
     }
 
-    private Optional<Reply> outage(Feature<?> feature) {
+    Optional<String> outage(Feature<?> feature) {
         return expected.stream()
                 .filter(one -> one.settings().group().equals(feature.group()))
-                .flatMap(one -> NodeReplies.outage(one).stream())
-                .findFirst()
-                .map(Reply::of);
+                .flatMap(one -> one.outage().stream())
+                .findFirst();
     }
 }

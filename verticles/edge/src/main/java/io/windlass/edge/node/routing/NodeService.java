@@ -109,6 +109,13 @@ public final class NodeService implements Service, RunService {
         return open && groups.home(feature).isThere();
     }
 
+    /** The reason why the lowest partition of a feature's group is not served, if there is one. */
+    public Optional<String> outage(Feature<?> feature) {
+        return knows(feature)
+                ? groups.of(feature).get(0).outage()
+                : groups.outage(feature).or(() -> Optional.of("it is starting"));
+    }
+
     /** Whether this node takes requests to a partition. */
     boolean serves(PartitionVerticle partition) {
         return groups.hosting(partition).isThere();
