@@ -127,7 +127,7 @@ final class BankFile {
         List<BankEntry> entries = choose();
         boolean isChecked = stated.encloseEntries()
                 || entries.stream().filter(entry -> entry.balance().isPresent()).count() > 1;
-        signs.refuseUnproven(amounts, isChecked);
+        signs.refuseUnproven(amounts, isChecked || stated.showDirection(entries), rows.hasSigns());
         List<String> skipped = new ArrayList<>(rows.skipped());
         List<ImportedTransfer> transfers = new ArrayList<>();
         Map<Long, Row> byLine = rows.bookings().stream().collect(Collectors.toMap(Row::number, row -> row));

@@ -22,6 +22,7 @@ final class BankRows {
     private final BankOptions options;
     private final List<Row> bookings = new ArrayList<>();
     private final List<Row> balances = new ArrayList<>();
+    private final List<Row> unbooked = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
     BankRows(BankHeading heading, BankOptions options) {
@@ -36,6 +37,14 @@ final class BankRows {
 
     List<Row> bookings() {
         return bookings;
+    }
+
+    /** Whether any payment has a sign, even one that the bank has not booked. */
+    boolean hasSigns() {
+        return Stream.concat(bookings.stream(), unbooked.stream())
+                .map(row -> heading.cell(row, Column.AMOUNT))
+                .filter(WrittenAmount::isFilled)
+                .anyMatch(amount -> amount.matches("(?i).*([-+−(].*|[0-9 ](CR|DR|H|S))"));
     }
 
     /** The rows that seem to state an opening, closing or daily balance. */
@@ -72,6 +81,7 @@ final class BankRows {
             refuseSummary(row);
             bookings.add(row);
         } else {
+            unbooked.add(row);
             skipped.add(Book.skip(row.number(), status(row)));
         }
     }

@@ -75,7 +75,7 @@ final class BankSigns {
      * Refuses amounts whose direction neither a side, a sign nor a balance shows, and signs that the rest of the
      * table contradicts.
      */
-    void refuseUnproven(List<Sided> amounts, boolean hasBalances) throws UnclearFileException {
+    void refuseUnproven(List<Sided> amounts, boolean hasBalances, boolean hasSigns) throws UnclearFileException {
         if (options.flip != null
                 || namesSides()
                 || heading.namesAccounts()
@@ -87,26 +87,42 @@ final class BankSigns {
                 .filter(i -> !amounts.get(i).amount.isNegative())
                 .mapToObj(rows::get)
                 .toList();
-        boolean isBare = !hasBalances
-                && unsigned.size() == rows.size()
-                && rows.stream()
-                        .noneMatch(row -> heading.cell(row, Column.AMOUNT).matches("(?i).*(\\+.*|[0-9 ](CR|H))"));
+        boolean isBare = !hasBalances && !hasSigns && unsigned.size() == rows.size();
+        // A row whose type agrees with its sign tells the direction of all signed rows.
+        boolean isConfirmed = unsigned.stream().noneMatch(this::isCharge)
+                && IntStream.range(0, rows.size())
+                        .anyMatch(i -> amounts.get(i).amount.isNegative()
+                                ? isCharge(rows.get(i))
+                                : unsigned.size() < rows.size() && isIncome(rows.get(i)));
+        String cardNames = hasBalances ? "(card|karte).*" : "(card|karte|merchant).*";
         int[] cards = IntStream.range(0, heading.row().cells().size())
-                .filter(place -> BankHeading.letters(heading.row().cell(place)).matches("(card|karte|merchant).*"))
+                .filter(place -> BankHeading.letters(heading.row().cell(place)).matches(cardNames))
                 .toArray();
         long charges = unsigned.stream()
-                .filter(row -> heading.cell(row, Column.TYPE).equalsIgnoreCase("purchase")
+                .filter(row -> isCharge(row)
                         || IntStream.of(cards)
                                 .anyMatch(place -> !row.cell(place).isEmpty()))
                 .count();
         for (Row row : unsigned) {
-            if (isBare || 2 * charges > rows.size() || BankWords.isOut(heading.cell(row, Column.TYPE))) {
+            boolean isDoubtful = isBare || (!isConfirmed && 2 * charges > rows.size());
+            if ((isDoubtful && !isIncome(row)) || BankWords.isOut(heading.cell(row, Column.TYPE))) {
                 throw new UnclearFileException(
                         row.number(),
                         "nothing proves that this amount comes in; use --flip if positive amounts go out, as on"
                                 + " a card, else --no-flip or --column side=NAME");
             }
         }
+    }
+
+    private boolean isCharge(Row row) {
+        String type = heading.cell(row, Column.TYPE);
+        return BankWords.isOut(type) || type.equalsIgnoreCase("purchase");
+    }
+
+    private boolean isIncome(Row row) {
+        return BankWords.isIn(heading.cell(row, Column.TYPE))
+                || BankWords.isIn(heading.cell(row, Column.IMPACT))
+                || heading.cell(row, Column.AMOUNT).matches("(?i).*[0-9 ](CR|H)");
     }
 
     boolean namesSides() {

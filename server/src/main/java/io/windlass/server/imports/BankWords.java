@@ -49,8 +49,12 @@ final class BankWords {
         return OUT.matcher(cell).matches();
     }
 
+    static boolean isIn(String cell) {
+        return IN.matcher(cell).matches();
+    }
+
     static boolean isSide(String cell) {
-        return isOut(cell) || IN.matcher(cell).matches();
+        return isOut(cell) || isIn(cell);
     }
 
     static boolean isOpening(String cell) {

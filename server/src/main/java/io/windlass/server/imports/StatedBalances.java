@@ -67,11 +67,7 @@ final class StatedBalances {
 
     /** Refuses balances that may be payments, and entries that do not lead to the closing balance. */
     void check(List<BankEntry> entries) throws UnclearFileException {
-        // Balances of different values confirm each other if they imply the same opening balance.
-        Map<BigDecimal, Set<BigDecimal>> byOpening = new TreeMap<>();
-        all.forEach(one -> byOpening
-                .computeIfAbsent(opening(one, entries), any -> new TreeSet<>())
-                .add(one.value));
+        Map<BigDecimal, Set<BigDecimal>> byOpening = byOpening(entries);
         for (Stated one : all) {
             if (rows.payment(one.row).isPresent()
                     && !options.skips(one.text)
@@ -90,6 +86,31 @@ final class StatedBalances {
         } else if (opening.isPresent()) {
             RunningBalance.refuseClosingRow(opening.get(), entries, options);
         }
+    }
+
+    /** Whether the entries lead from one balance to another, whether stated or running. */
+    boolean showDirection(List<BankEntry> entries) {
+        Map<BigDecimal, Set<BigDecimal>> byOpening = byOpening(entries);
+        BigDecimal sum = BigDecimal.ZERO;
+        for (BankEntry entry : entries) {
+            sum = sum.add(entry.change());
+            if (entry.balance().isPresent()) {
+                BigDecimal after = entry.balance().get();
+                byOpening
+                        .computeIfAbsent(after.subtract(sum), any -> new TreeSet<>())
+                        .add(after);
+            }
+        }
+        return byOpening.values().stream().anyMatch(values -> values.size() > 1);
+    }
+
+    /** Balances of different values confirm each other if they imply the same opening balance. */
+    private Map<BigDecimal, Set<BigDecimal>> byOpening(List<BankEntry> entries) {
+        Map<BigDecimal, Set<BigDecimal>> byOpening = new TreeMap<>();
+        all.forEach(one -> byOpening
+                .computeIfAbsent(opening(one, entries), any -> new TreeSet<>())
+                .add(one.value));
+        return byOpening;
     }
 
     private static BigDecimal opening(Stated one, List<BankEntry> entries) {

@@ -119,7 +119,7 @@ class BankFormatsTest {
 
     @Test
     void anUnknownStatusIsRefusedUntilAnOptionDecides() throws IOException {
-        String file = "date,amount,status\n2026-01-02,€+5,Completed\n2026-01-03,€-2,Held";
+        String file = "date,amount,status\n2026-01-02,€5,Completed\n2026-01-03,€-2,Held";
 
         refused(file, "--skip");
         assertEquals("5", change(file, "--skip", "held"));
@@ -127,7 +127,7 @@ class BankFormatsTest {
 
     @Test
     void aStatusInAnotherColumnIsHeededOrRefused() throws IOException {
-        String rows = "\n2026-01-02,€+5,Posted\n2026-01-03,€-2,Declined";
+        String rows = "\n2026-01-02,€5,Posted\n2026-01-03,€-2,Declined";
 
         assertEquals("5", change("date,amount,Transaction status" + rows));
         assertEquals("5", change("date,amount,Info" + rows));
@@ -161,6 +161,27 @@ class BankFormatsTest {
         assertEquals("-60", change(file, "--flip"));
         assertEquals("60", change(file, "--no-flip"));
         assertEquals("60", change("date,amount,balance\n2026-03-14,€40,41\n2026-03-15,€20,61"));
+    }
+
+    @Test
+    void aTypeThatAgreesWithItsSignProvesTheOthers() throws IOException {
+        String file = "date,merchant,type,amount\n2026-03-14,A,%s,€40\n2026-03-15,B,,€20\n2026-03-16,C,%s,€-5";
+
+        assertEquals("55", change(file.formatted("Deposit", "")));
+        assertEquals("55", change(file.formatted("", "Purchase")));
+        assertEquals("5", change("date,merchant,amount\n2026-03-14,A,€5 CR"));
+        assertEquals("5", change("date,amount,Balance impact\n2026-03-14,€5,Credit"));
+        refused(file.formatted("", "Payment"), "--flip");
+        refused(file.formatted("Purchase", "Purchase"), "--flip");
+        refused(file.formatted("Deposit", "Fee").replace("€-", "€"), "--flip");
+    }
+
+    @Test
+    void anyTwoBalancesProveTheSigns() throws IOException {
+        assertEquals("60", change("date,merchant,amount,balance\n2026-03-14,A,€40,41\n2026-03-15,B,€20,61"));
+        assertEquals("5", change("date,memo,amount,balance\n2026-03-01,Opening balance,,10\n2026-03-14,A,€5,15"));
+        assertEquals("5", change("date,memo,amount\n2026-03-01,Balance,€10\n2026-03-14,A,€5\n2026-03-31,Balance,€15"));
+        refused("date,memo,amount,balance\n2026-03-01,Opening balance,,10\n2026-03-14,A,€5,5", "--flip");
     }
 
     @Test
