@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,23 @@ class ReleasedApiIT {
                 assertEquals(
                         List.of(), ApiBreaks.between(ApiBreaks.releasedDocument(release), current), release.name());
             }
+            Set<String> lost = classNames(ApiBreaks.releasedDocument(Release.FORMAT_3));
+            lost.removeAll(classNames(current));
+            assertEquals(Set.of(), lost);
         }
+    }
+
+    /** The names from which generators make classes. */
+    private static Set<String> classNames(JsonNode document) {
+        JsonNode schemas = document.at("/components/schemas");
+        Set<String> names = new TreeSet<>(schemas.findValuesAsText("title"));
+        schemas.fieldNames().forEachRemaining(names::add);
+        for (JsonNode operation : document.findParents("operationId")) {
+            if (operation.at("/requestBody/content/application~1json/schema").has("properties")) {
+                String id = operation.get("operationId").asText();
+                names.add(Character.toUpperCase(id.charAt(0)) + id.substring(1) + "Request");
+            }
+        }
+        return names;
     }
 }

@@ -31,7 +31,8 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
     /** The answer. */
     record Deleted(
-            @Property(value = "The user.", example = "u1") String userId) implements RecordDocument {}
+            @Property(value = "The deleted user.", example = "u1")
+            String userId) implements RecordDocument {}
 
     @Override
     public Step<Friends, Answer> begin(int partitions) {

@@ -7,8 +7,6 @@ import java.util.Map;
 
 /** The named schemas of the document. Identical bodies share a schema. Used on one thread. */
 final class Schemas {
-    /** Generators make a class of this name from an inline schema, which would replace a named one. */
-    private static final String TITLED = "TransferLeg";
 
     private final ObjectNode schemas;
     private final Map<ObjectNode, String> names = new HashMap<>();
@@ -26,7 +24,7 @@ final class Schemas {
         String known = names.get(schema);
         if (known == null) {
             known = name;
-            for (int i = 2; schemas.has(known) || known.equals(TITLED); i++) {
+            for (int i = 2; schemas.has(known); i++) {
                 known = name + i;
             }
             schemas.set(known, schema);

@@ -12,12 +12,31 @@ import java.util.Map;
 
 /** The amount that goes back from one leg of a group. */
 record LegAmount(long leg, String amount) implements NameHolder {
-    static final Field<List<LegAmount>> FIELD =
-            Field.optional("legs", FieldTypes.list(new Item(), LegsType.LEGS_MAX), "[{\"leg\":0,\"amount\":\"5.00\"}]");
+    static final Field<List<LegAmount>> FIELD = Field.optional("legs", new Legs(), "[{\"leg\":0,\"amount\":\"5.00\"}]");
 
     @Override
     public List<String> names() {
         return List.of();
+    }
+
+    /** Takes null for a missing list, or generated Java clients would send an empty one unasked. */
+    private static final class Legs implements FieldType<List<LegAmount>> {
+        @Override
+        public Read<List<LegAmount>> read(String name, Object raw) {
+            return List.of().equals(raw)
+                    ? Read.bad(INVALID_FIELD, name, "legs is empty: leave it out to reverse everything, or name a leg")
+                    : FieldTypes.list(new Item(), LegsType.LEGS_MAX).read(name, raw == NULL ? List.of() : raw);
+        }
+
+        @Override
+        public Document schema() {
+            return out -> {
+                out.texts("type", List.of("array", "null"));
+                out.number("minItems", 1);
+                out.number("maxItems", LegsType.LEGS_MAX);
+                out.object("items", new Item().schema());
+            };
+        }
     }
 
     private static final class Item implements FieldType<LegAmount> {
@@ -35,7 +54,7 @@ record LegAmount(long leg, String amount) implements NameHolder {
 
         @Override
         public Document schema() {
-            return LegsType.schema("reversed_leg", FIELDS);
+            return LegsType.schema("reversed_leg", FIELDS, Map.of());
         }
     }
 }

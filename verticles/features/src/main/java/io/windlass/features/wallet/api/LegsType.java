@@ -168,9 +168,8 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     @Override
     public Document schema() {
         // Generators name a class after the title, and "void" alone is a reserved word.
-        // TypeScript takes the first class by name whose members are present, and a hold has those of a capture.
         List<Document> kinds = Stream.of(HoldLeg.Op.values())
-                .map(op -> schema((op == HoldLeg.Op.HOLD ? "authorization" : op.word()) + "_leg", fields(op)))
+                .map(op -> schema(op.word() + "_leg", fields(op), foreign(op)))
                 .toList();
         return out -> {
             out.text("type", "array");
@@ -180,7 +179,19 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         };
     }
 
-    static Document schema(String title, List<Field<?>> fields) {
+    /**
+     * The types of members that a leg refuses, but its generated class needs: that of a transfer also reads the legs of
+     * answers, and TypeScript writes a hold with that of a capture.
+     */
+    private static Map<String, String> foreign(HoldLeg.Op op) {
+        return switch (op) {
+            case TRANSFER -> Map.of("leg", "integer", "reversed", "string");
+            case CAPTURE -> Map.of("currency", "string", "expires_in", "integer");
+            default -> Map.of();
+        };
+    }
+
+    static Document schema(String title, List<Field<?>> fields, Map<String, String> foreign) {
         List<String> required = fields.stream()
                 .filter(field -> field.missing().isPresent())
                 .map(Field::name)
@@ -188,7 +199,15 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         return out -> {
             out.text("title", title);
             out.text("type", "object");
-            out.object("properties", properties -> properties(properties, fields));
+            out.object("properties", properties -> {
+                properties(properties, fields);
+                new TreeMap<>(foreign)
+                        .forEach((name, type) -> properties.object(name, schema -> {
+                            schema.text("type", type);
+                            schema.text("description", "Not allowed in a request for this kind of leg.");
+                            schema.object("not", anything -> {});
+                        }));
+            });
             out.texts("required", required);
             out.flag("additionalProperties", false);
         };

@@ -60,15 +60,9 @@ final class ReversalDraft {
 
     static Read<Plan<Wallets>> read(Request request) {
         ReversalDraft draft = new ReversalDraft(request);
-        // Generated Java clients send an empty list unasked. Alone it could mean nothing or everything.
-        boolean isClear = draft.amounts.isEmpty()
-                ? draft.amount.isPresent() || draft.leg.isPresent()
-                : draft.agrees(WalletFields.PART, draft.amount) && draft.agrees(WalletFields.LEG, draft.leg);
-        if (request.find(LegAmount.FIELD).isPresent() && !isClear) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    "legs",
-                    "legs names at least one leg, in place of leg and amount: leave it out to reverse everything");
+        if (!draft.amounts.isEmpty()
+                && !(draft.agrees(WalletFields.PART, draft.amount) && draft.agrees(WalletFields.LEG, draft.leg))) {
+            return Read.bad(FieldType.INVALID_FIELD, "legs", "legs takes the place of leg and amount: leave those out");
         }
 
         WantedPayment wanted = new WantedPayment(

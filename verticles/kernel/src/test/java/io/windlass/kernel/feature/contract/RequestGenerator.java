@@ -174,7 +174,7 @@ public final class RequestGenerator {
         return switch (String.valueOf(schema.get("type"))) {
             case "object" -> schema.containsKey("properties") ? values.of(schema) : someTexts();
             case "[object, null]" -> someTexts();
-            case "array" -> list(field, schema);
+            case "array", "[array, null]" -> list(field, schema);
             case "number" -> isSigned(schema) ? signed(field, schema) : values.of(schema);
             case "boolean", "integer" -> values.of(schema);
             default -> pooled(field);

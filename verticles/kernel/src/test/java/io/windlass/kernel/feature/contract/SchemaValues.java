@@ -36,7 +36,7 @@ record SchemaValues(Random random, Map<String, Object> known) {
                 !schema.containsKey("properties")
                         ? Map.of("name", "value")
                         : object((Map<?, ?>) schema.get("properties"), schema.get("required"));
-            case "array" -> list((Map<?, ?>) schema.get("items"));
+            case "array", "[array, null]" -> list((Map<?, ?>) schema.get("items"));
             default -> text(schema.get("examples"));
         };
     }
@@ -60,7 +60,8 @@ record SchemaValues(Random random, Map<String, Object> known) {
     private Map<String, Object> object(Map<?, ?> properties, Object required) {
         Map<String, Object> object = new LinkedHashMap<>();
         properties.forEach((name, schema) -> {
-            if (((List<?>) required).contains(name) || random.nextBoolean()) {
+            boolean isAllowed = !((Map<?, ?>) schema).containsKey("not");
+            if (isAllowed && (((List<?>) required).contains(name) || random.nextBoolean())) {
                 object.put((String) name, of((Map<?, ?>) schema));
             }
         });
