@@ -10,6 +10,7 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.holds.HoldRemark;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.StripeLock;
+import io.windlass.kernel.field.FieldType;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -84,6 +85,20 @@ class MarketplaceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
+    void aSweepLeavesTheCreditLine(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        wallet.act(SELLER, "limit", "overdraft_limit", "50.00");
+        wallet.hold("h", SELLER, "", "1.00");
+
+        has(sweep("s", SELLER, FEES), "'amount':'9.00'");
+        has(sweep("empty", SELLER, FEES), "insufficient-funds");
+        wallet.transfer("debt", SELLER, "bank", "5.00");
+        has(sweep("in-debt", SELLER, FEES), "insufficient-funds");
+        posted("10.00", "-4.00", "19.00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
     void aSweepAddsUpStripes(int partitions) {
         wallet = new PartitionedWallet(partitions).funded();
         wallet.open("house", "system");
@@ -104,6 +119,12 @@ class MarketplaceTest {
         has(reverse("r"), "idempotency-mismatch");
         has(reverse("s", "legs", amounts("1.00", "0.51")), "reversal-exceeds-original");
         posted("5.00", "14.50", "10.50");
+        has(
+                assertThrows(AssertionError.class, () -> reverse("t", "legs", List.of()))
+                        .getMessage(),
+                "legs is empty");
+        has(reverse("t", "legs", FieldType.NULL), "SUCCEEDED");
+        posted("10.00", "10.00", "10.00");
     }
 
     @ParameterizedTest

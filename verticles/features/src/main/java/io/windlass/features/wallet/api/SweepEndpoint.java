@@ -32,7 +32,7 @@ final class SweepEndpoint {
             Endpoint.Method.POST,
             "/v1/transfers/sweep",
             Endpoint.Scope.WRITE,
-            "Transfers all the available money of an account",
+            "Transfers all the available money of an account, without its overdraft",
             List.of(
                     WalletFields.HOLDER,
                     TO,

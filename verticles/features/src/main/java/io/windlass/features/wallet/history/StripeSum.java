@@ -66,9 +66,9 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
         new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment)).write(out);
     }
 
-    /** The available money, as far as one transfer can move it. */
+    /** The money that is not held, as far as one transfer can move it. */
     public long spendable() {
-        return sum(Balances::available)
+        return sum(stripe -> stripe.posted() - stripe.held())
                 .max(BigInteger.ZERO)
                 .min(BigInteger.valueOf(Long.MAX_VALUE))
                 .longValue();

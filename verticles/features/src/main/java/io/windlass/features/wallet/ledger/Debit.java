@@ -11,7 +11,8 @@ public final class Debit {
     public static Transfer swept(Transfer transfer, Wallets state) {
         Id128 payer = transfer.from().name();
         return transfer.note().is(Note.SWEEP) && !state.stripes().has(payer) && state.view(payer, state.debited())
-                ? transfer.with(Math.max(0, state.debited().available()))
+                ? transfer.with(
+                        Math.max(0, state.debited().posted() - state.debited().held()))
                 : transfer;
     }
 
