@@ -8,13 +8,19 @@ import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.StripingCommand;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.OpenGroup;
+import io.windlass.features.wallet.tcc.Share;
+import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.features.webhooks.WebhookFeed;
 import io.windlass.features.webhooks.Webhooks;
 import io.windlass.features.webhooks.WebhooksFeature;
+import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.ScriptedRun;
+import io.windlass.kernel.rule.CommandId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +47,7 @@ final class ContractScripts {
             ScriptedRun run = new ScriptedRun(called);
             refundSales(run);
             captureInAGroup(run);
+            deferATry(called);
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
             return run;
         }
@@ -97,6 +104,17 @@ final class ContractScripts {
                     "r" + i);
         }
         run.pass(Duration.ofSeconds(1));
+    }
+
+    /** Two groups of another partition want the same money. */
+    private static void deferATry(CalledFeature<Wallets> called) {
+        int dollar = called.live().decided().findCurrency("USD").orElseThrow().number();
+        for (int number = 1; number <= 2; number++) {
+            Transfer leg = Transfer.of(CommandId.of("far" + number), 0, "b", "far", 900, dollar);
+            called.live()
+                    .submit(new TryBranch(
+                            new Arrival(0x901, number), OpenGroup.Id.of(leg), 0, List.of(Share.given(0, leg, 0))));
+        }
     }
 
     private static void captureInAGroup(ScriptedRun run) {

@@ -30,6 +30,7 @@ public interface Fact {
     int STRIPES_ORDERED = 0x01B1;
     int STRIPE_SYNCED = 0x01B2;
     int STRIPE_REPORTED = 0x01B3;
+    int TRY_DEFERRED = 0x01B7;
     int CLAIMED = 0x01C0;
     int CHECKPOINTS_BEGUN = 0x01C5;
     int REVERSALS_ARCHIVED = 0x01C9;
@@ -207,20 +208,11 @@ public interface Fact {
         if (type == CONFIRMED) {
             return new Confirmed(source.u32(), source.u64());
         }
-        if (type == Guests.STIRRED
-                || type >>> 8 == HOTEL
-                || type >>> 8 == QUEUE
-                || type >>> 8 == PAYMENT
-                || type == CLAIMED
-                || type == CHECKPOINTS_BEGUN
-                || type == REVERSALS_ARCHIVED
-                || type == INDEXED
-                || type == STRIPED
-                || type == STRIPES_ORDERED
-                || type == FORMAT_RAISED
-                || type == ORDERED
-                || type == ACCOUNT) {
+        if (movesNoMoney(type)) {
             return new Stirred();
+        }
+        if (type == TRY_DEFERRED) {
+            return new TriedFact.Deferred(source.u32(), source.u64());
         }
         Violation.unless(type == REFUSED, "an event of a type nobody knows: " + type);
         return refused(source);
@@ -355,5 +347,21 @@ public interface Fact {
     /** The log stores a text id as text, and a UUID as 128 bits. */
     static String words(Id128 id, boolean hasText, Source source) {
         return hasText ? source.text() : new UUID(id.high(), id.low()).toString();
+    }
+
+    private static boolean movesNoMoney(int type) {
+        return type == Guests.STIRRED
+                || type >>> 8 == HOTEL
+                || type >>> 8 == QUEUE
+                || type >>> 8 == PAYMENT
+                || type == CLAIMED
+                || type == CHECKPOINTS_BEGUN
+                || type == REVERSALS_ARCHIVED
+                || type == INDEXED
+                || type == STRIPED
+                || type == STRIPES_ORDERED
+                || type == FORMAT_RAISED
+                || type == ORDERED
+                || type == ACCOUNT;
     }
 }

@@ -35,6 +35,8 @@ public final class Ledger {
     private final Map<Long, Integer> terms = new HashMap<>();
     private final Map<Integer, String> leaders = new HashMap<>();
     private final Map<Integer, Long> taken = new HashMap<>();
+
+    private final Set<TriedFact.Deferred> deferred = new HashSet<>();
     private long size;
     private final Map<Long, String> accountIds = new HashMap<>();
     private long lastTime;
@@ -182,7 +184,12 @@ public final class Ledger {
         } else if (fact instanceof Fact.Synced synced) {
             take(synced.sender(), synced.number());
         } else if (fact instanceof TriedFact.Taken taken) {
-            take(taken.sender(), taken.number());
+            if (!deferred.remove(new TriedFact.Deferred(taken.sender(), taken.number()))) {
+                take(taken.sender(), taken.number());
+            }
+            if (taken instanceof TriedFact.Deferred waiting) {
+                deferred.add(waiting);
+            }
         }
     }
 

@@ -53,6 +53,9 @@ interface TriedFact extends Fact {
     /** The first payer's partition has reserved its part. */
     record Begun(Group group, List<Posted> accounts) implements TriedFact {}
 
+    /** A try waits, and a later event takes its message again. */
+    record Deferred(int sender, long number) implements Taken {}
+
     /** Another partition has reserved its part, or refuses. */
     record Tried(int sender, long number, Key key, Optional<Failure> no, List<Posted> accounts) implements Taken {}
 

@@ -9,7 +9,6 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
 import io.windlass.features.wallet.history.EventTypes;
-import io.windlass.features.wallet.history.PaymentIndex;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.EndPart;
 import io.windlass.features.wallet.holds.ExpireHold;
@@ -73,7 +72,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIndex.Indexing, WalletWaits {
+public final class WalletFeature implements WalletRuns, WalletBatches, WalletWaits {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -105,6 +104,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
                             CaptureAcross.class,
                             HoldCommand.class,
                             ExpireHold.class,
+                            DeferredTry.ResumeTry.class,
                             ClaimIds.class,
                             ArchivalCommand.class,
                             NameAccounts.class,
@@ -116,7 +116,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
     private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
                     EventTypes.ALL,
                     RunTransfers.events(),
-                    MessageTypes.<Event<Wallets>>of(ArchivalEvent.class),
+                    MessageTypes.<Event<Wallets>>of(ArchivalEvent.class, DeferredTry.TryDeferred.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();
@@ -236,7 +236,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
                 : List.of();
     }
 
-    /** Returns the commands that release expired holds and locks, and those that move rows to files. */
+    /** Returns the commands that release expired holds and locks, resume tries, and move rows to files. */
     @Override
     public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
         List<Command<Wallets>> due = new ArrayList<>();
@@ -245,6 +245,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, PaymentIn
                 .expiredLocks(deadlines)
                 .forEach(lock -> due.add(new StripingCommand.LockStripe(lock.name(), lock.owner(), false)));
         Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
+        DeferredTry.due(committed, deadlines, due::add);
         ArchivalCommand.due(committed).forEach(due::add);
         return due;
     }

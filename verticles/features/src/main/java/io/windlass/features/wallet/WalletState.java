@@ -15,6 +15,7 @@ import io.windlass.features.wallet.holds.TriedHold;
 import io.windlass.features.wallet.ledger.Checkpoints;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transit;
@@ -33,7 +34,12 @@ import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
+import io.windlass.features.wallet.tcc.TryEvent;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.BusinessEvent;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import io.windlass.kernel.table.RowType;
@@ -42,7 +48,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Joins the ledger of one partition with the state of each protocol. */
-public final class WalletState extends Wallets {
+public final class WalletState extends Wallets implements TryEvent.Deferrals {
     /** All tables, in the order in which snapshots store them. */
     static final List<RowType<?>> ALL_TABLES = Stream.of(
                     TABLES,
@@ -58,9 +64,11 @@ public final class WalletState extends Wallets {
                     Crossings.CHANNELS.all(),
                     Stripes.TABLES,
                     List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN, LISTS, Checkpoints.HEADS),
-                    List.of(Crossings.RUNS, Decision.ROWS, StripeLock.ROWS, HoldRemark.ROWS))
+                    List.of(Crossings.RUNS, Decision.ROWS, StripeLock.ROWS, HoldRemark.ROWS, DeferredTry.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
+
+    final Records<DeferredTry.Id, DeferredTry> deferred;
 
     private final Sagas sagas;
     private final TccGroups groups;
@@ -69,12 +77,20 @@ public final class WalletState extends Wallets {
 
     public WalletState(TableSource source) {
         super(source);
+        this.deferred = DeferredTry.ROWS.in(source);
         OpenOrders orders = new OpenOrders(this, source);
         this.sagas = new Sagas(source, orders::tell);
         this.holds = new Holds(this, source);
         this.groups = new TccGroups(source, holds::answered);
-        this.parts =
-                new Object[] {sagas, new RunTransfers(sagas, source), groups, holds, orders, new StandingHistory()};
+        this.parts = new Object[] {
+            sagas,
+            new RunTransfers(sagas, source),
+            groups,
+            holds,
+            orders,
+            new StandingHistory(),
+            new SortedAccounts(this)
+        };
     }
 
     @Override
@@ -110,6 +126,22 @@ public final class WalletState extends Wallets {
     public WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment) {
         view(transfer.from().name(), debited());
         return RunTransfers.first(this, Voucher.of(transfer), transfer.to().name(), isTried, partition, moment);
+    }
+
+    @Override
+    public void takeTry(Arrival arrival) {
+        DeferredTry.Id id = DeferredTry.Id.of(arrival);
+        if (deferred.contains(id)) {
+            deferred.remove(id);
+        } else {
+            channels().receive(arrival);
+        }
+    }
+
+    @Override
+    public Command<Wallets> causeOfTry(ChannelCommand<Wallets> message) {
+        DeferredTry.Id id = DeferredTry.Id.of(message.arrival());
+        return deferred.contains(id) ? new DeferredTry.ResumeTry(id, DeferredTry.ResumeTry.FINAL) : message;
     }
 
     @Override

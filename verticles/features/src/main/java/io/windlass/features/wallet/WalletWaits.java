@@ -1,9 +1,11 @@
 package io.windlass.features.wallet;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.history.PaymentIndex;
 import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.holds.TryPart;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
@@ -18,18 +20,31 @@ import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
+import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.WaitingFeature;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Lets a request wait while it lacks only money that is in flight, or names an account that is locked. */
-interface WalletWaits extends WaitingFeature<Wallets> {
+interface WalletWaits extends Feature<Wallets>, WaitingFeature<Wallets> {
+    /** The try of another partition may be deferred, and the payment of a client may be listed. */
+    @Override
+    default Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {
+        Outcome<Wallets> outcome = command.decide(decided, moment);
+        return command instanceof TryBranch || command instanceof TryPart
+                ? DeferredTry.instead(outcome, decided, moment)
+                : PaymentIndex.complete(command, outcome, decided, moment);
+    }
+
     /** Only customers can run out of money, so the order of other payers changes no outcome. */
     @Override
     default List<Id128> sources(Command<Wallets> command, Wallets decided) {
@@ -97,7 +112,7 @@ interface WalletWaits extends WaitingFeature<Wallets> {
         };
     }
 
-    private static Balances standing(Id128 name, Wallets state) {
+    static Balances standing(Id128 name, Wallets state) {
         return state.find(name).map(WalletAccount::standing).orElse(Balances.opened(0));
     }
 

@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.contract.JsonText;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests meet groups whose messages have not moved yet. */
 class GroupsInFlightTest {
@@ -29,6 +33,55 @@ class GroupsInFlightTest {
         wallet.carry(1, 2);
         has(wallet.group("g", legs), "PENDING");
         has(wallet.finish("g", legs), "SUCCEEDED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,true", "true,true", "false,false", "true,false"})
+    void aTryWaitsForMoneyThatWasReservedAfterItsGroupBegan(boolean placesHold, boolean comesBack) {
+        wallet.act(in(3), "freeze", "direction", "both");
+        Map<String, String> second = new HashMap<>(leg(in(2), in(4), "9.00"));
+        if (placesHold) {
+            second.putAll(Map.of("op", "hold", "hold_id", "h"));
+        }
+        Object[] legs = {leg(in(1), in(4), "1.00"), second};
+        wallet.group("g", legs);
+        wallet.transfer("rival", in(2), in(comesBack ? 3 : 4), "9.00");
+
+        wallet.carry(1, 2);
+
+        has(wallet.finish("g", legs), comesBack ? "SUCCEEDED" : "insufficient-funds");
+        wallet.checkRest();
+    }
+
+    @Test
+    void aTryDoesNotWaitForAnOpenHold() {
+        wallet.hold("h", in(2), "", "5.00");
+        wallet.transfer("away", in(2), in(3), "1.00");
+        Object[] legs = {leg(in(1), in(4), "1.00"), leg(in(2), in(4), "9.00")};
+        wallet.group("g", legs);
+
+        wallet.carryAll(3);
+
+        has(wallet.group("g", legs), "insufficient-funds");
+    }
+
+    @Test
+    void oneOfTwoGroupsThatWaitForEachOtherIsPaid() {
+        Object[] first = {leg(in(3), "bank", "1.00"), leg(in(1), "bank", "9.00"), leg(in(2), "bank", "9.00")};
+        Object[] second = {leg(in(4), "bank", "1.00"), first[1], first[2]};
+        wallet.group("a", first);
+        wallet.group("b", second);
+        wallet.carry(3, 1);
+        wallet.carry(4, 2);
+
+        for (int turn = 0; turn < 28; turn++) {
+            wallet.carryAll();
+            wallet.pass(Duration.ofMillis(250));
+        }
+
+        has(wallet.group("a", first), "SUCCEEDED");
+        has(wallet.group("b", second), "insufficient-funds");
+        wallet.checkRest();
     }
 
     @Test

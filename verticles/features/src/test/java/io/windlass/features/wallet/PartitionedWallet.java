@@ -27,8 +27,10 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.Tables;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -271,8 +273,18 @@ public final class PartitionedWallet {
                 for (int to : there) {
                     hasCarried |= carry(from, to);
                 }
+                hasCarried |= resumeTries(from);
             }
         }
+    }
+
+    private boolean resumeTries(int partition) {
+        List<Command<Wallets>> due = new ArrayList<>();
+        if (DeferredTry.ROWS.in(at(partition).tables().committed()).count() > 0) {
+            DeferredTry.due(committed(partition), Deadlines.at(0), due::add);
+        }
+        due.forEach(command -> submit(partition, command));
+        return !due.isEmpty();
     }
 
     /** Lets time pass, with what becomes due. */

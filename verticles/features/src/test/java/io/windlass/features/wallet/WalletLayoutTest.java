@@ -50,6 +50,8 @@ import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Direction;
+import io.windlass.features.wallet.tcc.BranchTried;
+import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.rule.CommandId;
@@ -166,6 +168,11 @@ class WalletLayoutTest {
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));
         samples.put(
                 "StripeLocked", new StripingEvent.StripeLocked(new StripingCommand.LockStripe(UUID.value(), 7, true)));
+        TryBranch tried = ((BranchTried) HoldSamples.all().get("BranchTried")).cause();
+        samples.put(
+                "TryDeferred",
+                new DeferredTry.TryDeferred(new DeferredTry(
+                        DeferredTry.Id.of(tried.arrival()), Optional.of(tried), Optional.empty(), UUID.value(), 5, 6)));
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(archival());

@@ -12,25 +12,19 @@ import io.windlass.features.wallet.standing.Balances;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.features.wallet.standing.StripeLock;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.function.Function;
 
 /** A step that keeps stripes alike. An {@link AccountEvent} beside it changes the account. */
 public sealed interface StripingEvent extends WalletEvent {
-    /** Clients get their answer from all stripes, see {@code StripedChange}. */
-    @Override
-    default Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
     /** The account that the next event opens is a home stripe. */
     @Message(value = 0x01B0, format = Crossings.FORMAT)
-    record AccountStriped(StripingCommand.OpenStriped cause) implements StripingEvent {
+    record AccountStriped(StripingCommand.OpenStriped cause) implements StripingEvent, RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
             OpenAccount opening = cause.opening();
@@ -42,11 +36,6 @@ public sealed interface StripingEvent extends WalletEvent {
                     stripe,
                     moment,
                     to -> new StripingCommand.SyncStripe(to, stripe, opening, AccountState.OPEN, false));
-        }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return cause;
         }
     }
 
@@ -82,7 +71,7 @@ public sealed interface StripingEvent extends WalletEvent {
 
     /** The next event opens or changes the stripe with {@code handle} as its home has ordered. */
     @Message(value = 0x01B2, format = Crossings.FORMAT)
-    record StripeSynced(StripingCommand.SyncStripe cause, long handle) implements StripingEvent {
+    record StripeSynced(StripingCommand.SyncStripe cause, long handle) implements StripingEvent, RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
             state.channels().receive(cause.arrival());
@@ -97,26 +86,16 @@ public sealed interface StripingEvent extends WalletEvent {
                                 back -> new StripingCommand.ReportStripe(back, name, balances));
             }
         }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return cause;
-        }
     }
 
     /** The home stripe has the balances of one more stripe. */
     @Message(value = 0x01B3, format = Crossings.FORMAT)
-    record StripeReported(StripingCommand.ReportStripe cause) implements StripingEvent {
+    record StripeReported(StripingCommand.ReportStripe cause) implements StripingEvent, RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
             state.channels().receive(cause.arrival());
             Closing closing = state.stripes().closing(cause.name()).orElseThrow();
             state.stripes().keep(closing.plus(cause.balances()));
-        }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return cause;
         }
     }
 
@@ -130,7 +109,7 @@ public sealed interface StripingEvent extends WalletEvent {
 
     /** A stripe was locked or released. */
     @Message(value = 0x01B6, format = 4)
-    record StripeLocked(StripingCommand.LockStripe cause) implements StripingEvent {
+    record StripeLocked(StripingCommand.LockStripe cause) implements StripingEvent, RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
             if (cause.isLocked()) {
@@ -140,11 +119,6 @@ public sealed interface StripingEvent extends WalletEvent {
             } else {
                 state.stripes().locks().remove(cause.name());
             }
-        }
-
-        @Override
-        public Command<Wallets> cause(Wallets state) {
-            return cause;
         }
     }
 }

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds back a new group while a payer outside its coordinator's partition lacks only money in flight. Its try cannot
- * wait there: the message that frees the money may be behind it in the same channel.
+ * Holds back a new group while a payer outside its coordinator's partition lacks only money in flight. Its id stays
+ * free however long that takes, whereas a group that has begun can wait only for some seconds.
  */
 final class RemotePayers {
     private final Transfer first;

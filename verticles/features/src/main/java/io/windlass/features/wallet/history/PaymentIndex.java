@@ -17,7 +17,6 @@ import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.GroupTransfer;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -33,14 +32,6 @@ import java.util.Optional;
 public final class PaymentIndex {
     private PaymentIndex() {}
 
-    /** The part of the wallet's feature that keeps the index. */
-    public interface Indexing extends Feature<Wallets> {
-        @Override
-        default Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {
-            return complete(command, command.decide(decided, moment), decided, moment);
-        }
-    }
-
     static Id128 ofReference(int tenant, String reference) {
         return Hashes.sha256Of128(
                 new Sink(0).text("reference").u32(tenant).text(reference).toBytes());
@@ -51,7 +42,7 @@ public final class PaymentIndex {
     }
 
     /** Adds the event that lists the payment of a command, if it needs one. */
-    private static Outcome<Wallets> complete(
+    public static Outcome<Wallets> complete(
             Command<Wallets> command, Outcome<Wallets> outcome, Wallets state, Moment moment) {
         if (!(outcome instanceof Outcome.Logged<Wallets> logged)
                 || logged.events().get(0) instanceof Transferred) {

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
+import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
@@ -30,10 +31,8 @@ import java.util.function.Consumer;
 /** Adds up the accounts whose ids have a prefix, at one cut. Only those that have changed since need the log. */
 public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
         implements Plan<Wallets>, Lookup<Wallets, PrefixSum.Part> {
-    /** The accounts that one step looks at, and those that it reads from the log. */
-    private static final int ACCOUNTS_MAX = 5_000;
-
-    private static final int CHANGED_MAX = 100;
+    /** The accounts that one step adds. */
+    private static final int ACCOUNTS_MAX = 500;
 
     /** The sums of one currency as clients see them. */
     public record CurrencySum(
@@ -104,45 +103,45 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
-        long last = state.accountCount();
+
         if (cut.isEmpty()) {
-            return walk(state, last, new Part(now, new HashMap<>()), own);
+            return walk(state, prefix, new Part(now, new HashMap<>()), own);
         }
         return cut.get()
                 .refusal(now)
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(() -> new Finding.Traced<>(log -> {
                     Moment then = log.moment(cut.get().sequence(log));
-                    return rows -> walk(rows, last, new Part(then, new HashMap<>()), own);
+                    return rows -> walk(rows, prefix, new Part(then, new HashMap<>()), own);
                 }));
     }
 
-    private Finding<Wallets> walk(Wallets state, long last, Part part, Consumer<Part> own) {
-        if (last == 0) {
+    /** Adds the accounts from the id {@code first} on. */
+    private Finding<Wallets> walk(Wallets state, String first, Part part, Consumer<Part> own) {
+        SortedAccounts sorted = state.part(SortedAccounts.class);
+        if (!sorted.extend()) {
+            return new Finding.Traced<>(log -> rows -> walk(rows, first, part, own));
+        }
+        List<WalletAccount> accounts = sorted.from(tenant, prefix, first, ACCOUNTS_MAX);
+        if (accounts.isEmpty()) {
             return Lookup.done(own, part);
         }
         List<WalletAccount> changed = new ArrayList<>();
-        long number = last;
-        for (; number > Math.max(0, last - ACCOUNTS_MAX) && changed.size() < CHANGED_MAX; number--) {
-            WalletAccount account = state.numbered(number);
-            if (account.profile().tenant() != tenant
-                    || !state.idOf(account.profile()).startsWith(prefix)) {
-                continue;
-            }
+        for (WalletAccount account : accounts) {
             if (account.lastSequence() > part.moment.sequence()) {
                 changed.add(account);
             } else {
                 add(part, account.profile(), account.standing(), state);
             }
         }
-        long rest = number;
+        String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
         return new Finding.Traced<>(log -> StandingHistory.read(
                 log,
                 changed,
                 part.moment.sequence(),
                 found -> again -> rows -> {
                     found.forEach(past -> add(part, past.account().profile(), past.standing(), rows));
-                    return walk(rows, rest, part, own);
+                    return walk(rows, next, part, own);
                 }));
     }
 

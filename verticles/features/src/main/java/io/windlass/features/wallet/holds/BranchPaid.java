@@ -7,9 +7,9 @@ import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.features.wallet.tcc.TccGroups;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
@@ -21,7 +21,8 @@ import java.util.List;
  * @param to the account after the event
  */
 @Message(value = 0x01A7, format = Crossings.FORMAT)
-public record BranchPaid(PayBranch cause, Share rest, Posting to) implements WalletEvent, PostingEvent {
+public record BranchPaid(PayBranch cause, Share rest, Posting to)
+        implements WalletEvent, PostingEvent, RecordEvent<Wallets> {
     @Override
     public void evolve(Wallets state, Moment moment) {
         int coordinator = ChannelAddress.partition(cause.arrival().from());
@@ -29,17 +30,6 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to) implements Wal
         state.post(to, moment.sequence());
         state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid(), moment);
         TccGroups.of(state).expect(cause.id(), rest);
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
-    @Override
-    public PayBranch cause(Wallets state) {
-        return cause;
     }
 
     @Override

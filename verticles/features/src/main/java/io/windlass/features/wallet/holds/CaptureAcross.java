@@ -1,13 +1,12 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -24,8 +23,7 @@ import java.util.Optional;
  * @param receiver the receiver's partition
  */
 @Message(value = 0x0121, format = 2)
-public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int receiver)
-        implements WalletCommand, LastingCommand<Wallets> {
+public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int receiver) implements CrossingCommand {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         return capture.named(
@@ -76,11 +74,6 @@ public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int rece
     @Override
     public Key outcomeKey() {
         return Key.of(id().account(), id().group());
-    }
-
-    @Override
-    public boolean isOpen(Wallets committed) {
-        return committed.begun(id().account(), id().group()) != 0;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
@@ -14,7 +14,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -37,8 +36,7 @@ import java.util.Optional;
  * @param isAwaited whether the client waits for the final outcome
  */
 @Message(value = 0x011B, format = 2)
-public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
-        implements WalletCommand, Spending, LastingCommand<Wallets> {
+public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited) implements CrossingCommand, Spending {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         return hold.order().decideEarly(state, moment).orElseGet(() -> decideNew(state));
@@ -86,11 +84,6 @@ public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
     @Override
     public Key outcomeKey() {
         return Key.of(id().account(), id().group());
-    }
-
-    @Override
-    public boolean isOpen(Wallets committed) {
-        return committed.begun(id().account(), id().group()) != 0;
     }
 
     @Override

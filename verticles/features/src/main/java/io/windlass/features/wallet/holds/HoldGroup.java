@@ -2,12 +2,12 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.FailedLeg;
@@ -18,7 +18,6 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -50,7 +49,7 @@ import java.util.stream.Stream;
  */
 @Message(value = 0x011D, format = 2)
 public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean isAwaited)
-        implements WalletCommand, Spending, LastingCommand<Wallets> {
+        implements CrossingCommand, Spending {
     private static final int LEG_BYTES = 1_024;
 
     /** A list in a row has at most 65,535 bytes, and each part repeats the note. */
@@ -223,11 +222,6 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
     @Override
     public Key outcomeKey() {
         return Key.of(first().from().name(), id.value());
-    }
-
-    @Override
-    public boolean isOpen(Wallets committed) {
-        return committed.begun(first().from().name(), id.value()) != 0;
     }
 
     @Override

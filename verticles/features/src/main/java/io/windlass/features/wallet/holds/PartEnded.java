@@ -7,7 +7,6 @@ import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -57,12 +56,6 @@ public record PartEnded(EndPart cause, LegsApplied applied) implements WalletEve
                                             .get(0)
                                             .less(credit.amount()));
                 });
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.windlass.features.wallet.holds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -18,11 +17,5 @@ public record PartHeard(HearPart cause) implements WalletEvent, RecordEvent<Wall
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
         Holds.of(state).holdGroup(cause.group()).orElseThrow().heard(cause).goOn(state, moment);
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.function.Consumer;
  * @param to the destination account after the event
  */
 @Message(value = WalletEvent.TRANSFER_NOTED, format = Crossings.FORMAT)
-public record TransferNoted(NotedTransfer cause, Posting from, Posting to) implements TransferEvent, PostingEvent {
+public record TransferNoted(NotedTransfer cause, Posting from, Posting to)
+        implements TransferEvent, PostingEvent, RecordEvent<Wallets> {
     @Override
     public void evolve(Wallets state, Moment moment) {
         postings().forEach(posting -> state.post(posting, moment.sequence()));
@@ -27,11 +29,6 @@ public record TransferNoted(NotedTransfer cause, Posting from, Posting to) imple
     @Override
     public Answer answer(Wallets state, Moment moment) {
         return Settled.of(cause.transfer(), from.posted(), to.posted(), state, moment);
-    }
-
-    @Override
-    public NotedTransfer cause(Wallets state) {
-        return cause;
     }
 
     @Override

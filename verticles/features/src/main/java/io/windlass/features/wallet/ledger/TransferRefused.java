@@ -3,13 +3,10 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +42,7 @@ public record TransferRefused(
         long available,
         Party from,
         Party to)
-        implements TransferEvent {
+        implements RefusalEvent {
     private static final int ID_TEXT = 1;
     private static final long NO_ACCOUNT = 0;
 
@@ -104,11 +101,6 @@ public record TransferRefused(
     }
 
     @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Refusal.of(cause(state), rejection, available, state, moment);
-    }
-
-    @Override
     public Transfer cause(Wallets state) {
         return Transfer.of(id, tenant, from.words(state), to.words(state), amount, currency);
     }
@@ -116,16 +108,6 @@ public record TransferRefused(
     @Override
     public Transfer transfer(Wallets state) {
         return cause(state);
-    }
-
-    @Override
-    public Document document(Wallets state, Moment moment) {
-        return WalletDocuments.refused(cause(state), rejection, state, moment);
-    }
-
-    @Override
-    public Phases phases(Moment moment) {
-        return Phases.local(moment, Optional.of(rejection));
     }
 
     @Override
@@ -158,7 +140,7 @@ public record TransferRefused(
     }
 
     @Override
-    public Optional<Denial> denied() {
-        return Optional.of(new Denial(rejection, available));
+    public Denial denial() {
+        return new Denial(rejection, available);
     }
 }

@@ -8,10 +8,10 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 @Message(value = 0x018C, format = Crossings.FORMAT)
 public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> rejection, Optional<Touched> to)
-        implements WalletEvent {
+        implements WalletEvent, RecordEvent<Wallets> {
     @Override
     public void write(Sink sink) {
         cause.write(sink);
@@ -56,17 +56,6 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
                                 to.map(Touched::posted).orElse(0L),
                                 moment.sequence(),
                                 moment.timeNanos()));
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
-    @Override
-    public CreditTransfer cause(Wallets state) {
-        return cause;
     }
 
     /** The transfer with both account ids. */

@@ -15,6 +15,7 @@ import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
 @Message(value = 0x018D, format = Crossings.FORMAT)
 public record TransferEnded(
         EndTransfer cause, Transfer transfer, int partition, long begun, long begunNanos, Touched from)
-        implements TransferEvent, EndingEvent<Wallets> {
+        implements TransferEvent, EndingEvent<Wallets>, RecordEvent<Wallets> {
 
     @Override
     public void evolve(Wallets state, Moment moment) {
@@ -56,11 +57,6 @@ public record TransferEnded(
             return Refusal.of(transfer(state), cause.rejection().get(), 0, state, moment);
         }
         return Settled.of(transfer(state), from.posted(), cause.balance(), state, moment);
-    }
-
-    @Override
-    public EndTransfer cause(Wallets state) {
-        return cause;
     }
 
     @Override

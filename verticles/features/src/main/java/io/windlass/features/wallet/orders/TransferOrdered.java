@@ -5,9 +5,9 @@ import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param available the source's available balance if funds were insufficient
  */
 @Message(value = 0x01F0, format = Crossings.FORMAT)
-public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long available) implements WalletEvent {
+public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long available)
+        implements WalletEvent, RecordEvent<Wallets> {
     /** Creates the event that precedes {@code next}, the result of the order. */
     static TransferOrdered with(OrderTransfer cause, Event<Wallets> next) {
         Optional<Denial> denial = next instanceof WalletEvent result ? result.denied() : Optional.empty();
@@ -43,16 +44,5 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
         } else {
             order.tell(state.channels(), moment, refusal, available, moment.sequence() + 1);
         }
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
-    @Override
-    public OrderTransfer cause(Wallets state) {
-        return cause;
     }
 }

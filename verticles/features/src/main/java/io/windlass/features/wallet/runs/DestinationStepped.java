@@ -6,7 +6,6 @@ import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -103,12 +102,6 @@ public record DestinationStepped(
     @Override
     public int shownType() {
         return demand.shownType;
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
     }
 
     /** The source's last step counts the transfer. */

@@ -5,17 +5,13 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Phases;
-import io.windlass.features.wallet.ledger.Refusal;
+import io.windlass.features.wallet.ledger.RefusalEvent;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.TransferEvent;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
-import java.util.Optional;
 
 /**
  * The source's partition permanently refused a cross-partition transfer; it touches no account:
@@ -27,7 +23,8 @@ import java.util.Optional;
  *     otherwise 0
  */
 @Message(value = 0x018B, format = Crossings.FORMAT)
-public record ReserveRefused(TransferAcross cause, WalletRejection rejection, long available) implements TransferEvent {
+public record ReserveRefused(TransferAcross cause, WalletRejection rejection, long available)
+        implements RefusalEvent, RecordEvent<Wallets> {
     @Override
     public void write(Sink sink) {
         cause.write(sink);
@@ -35,28 +32,8 @@ public record ReserveRefused(TransferAcross cause, WalletRejection rejection, lo
     }
 
     @Override
-    public void evolve(Wallets state, Moment moment) {
-        state.decide(cause.transfer().decided(moment));
-    }
-
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Refusal.of(cause.transfer(), rejection, available, state, moment);
-    }
-
-    @Override
-    public TransferAcross cause(Wallets state) {
-        return cause;
-    }
-
-    @Override
     public Transfer transfer(Wallets state) {
         return cause.transfer();
-    }
-
-    @Override
-    public Document document(Wallets state, Moment moment) {
-        return WalletDocuments.refused(cause.transfer(), rejection, state, moment);
     }
 
     @Override
@@ -70,7 +47,7 @@ public record ReserveRefused(TransferAcross cause, WalletRejection rejection, lo
     }
 
     @Override
-    public Optional<Denial> denied() {
-        return Optional.of(new Denial(rejection, available));
+    public Denial denial() {
+        return new Denial(rejection, available);
     }
 }

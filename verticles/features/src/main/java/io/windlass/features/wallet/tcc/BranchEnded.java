@@ -5,9 +5,9 @@ import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 @Message(value = 0x01A6, format = Crossings.FORMAT)
 public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> postings)
-        implements WalletEvent, PostingEvent {
+        implements WalletEvent, PostingEvent, RecordEvent<Wallets> {
     /** Sends {@code partition} the decision to confirm or cancel its branch. */
     static void order(Wallets state, Moment moment, OpenGroup group, int partition, boolean isConfirmed) {
         int tenant = group.group().first().tenant();
@@ -57,16 +57,5 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
                         moment,
                         cause.arrival().from(),
                         back -> new HearBranch(back, cause.id(), step, Optional.empty(), balance));
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
-    @Override
-    public EndBranch cause(Wallets state) {
-        return cause;
     }
 }

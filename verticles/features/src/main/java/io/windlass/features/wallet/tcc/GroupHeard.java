@@ -5,8 +5,8 @@ import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
@@ -20,7 +20,7 @@ import java.util.List;
  */
 @Message(value = 0x01A3, format = Crossings.FORMAT)
 public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> shares, List<Posting> postings)
-        implements WalletEvent, PostingEvent {
+        implements WalletEvent, PostingEvent, RecordEvent<Wallets> {
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.channels().receive(cause.arrival());
@@ -42,16 +42,5 @@ public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> share
             }
         }
         wanted.others().forEach(other -> BranchEnded.order(state, moment, decided, other, true));
-    }
-
-    /** Returns an empty acknowledgement to the sending partition. */
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done();
-    }
-
-    @Override
-    public HearBranch cause(Wallets state) {
-        return cause;
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.tcc;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
@@ -19,7 +20,6 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -46,8 +46,7 @@ import java.util.stream.Stream;
  * @param isSingle whether it is a single transfer that is to be done like this
  */
 @Message(value = 0x0116, format = 2)
-public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
-        implements WalletCommand, Spending, LastingCommand<Wallets> {
+public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle) implements CrossingCommand, Spending {
     private static final int LEG_BYTES = 512;
 
     /** A message, like a list in a row, has at most 65,535 bytes. */
@@ -208,11 +207,6 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     @Override
     public Key outcomeKey() {
         return Key.of(first().from().name(), id().value());
-    }
-
-    @Override
-    public boolean isOpen(Wallets committed) {
-        return committed.begun(first().from().name(), id().value()) != 0;
     }
 
     @Override

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.CommandId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,25 @@ class LookupCostTest {
         Map<String, Long> many = reads();
         System.out.println("events read: " + few + ", at ten times the history: " + many);
         few.forEach((name, reads) -> assertTrue(2 * many.get(name) <= 3 * reads, name));
+    }
+
+    @Seeds(3)
+    void aSumHasExactlyTheAccountsOfItsPrefixWhileMoreAreOpened(long seed) {
+        Random random = new Random(seed);
+        Set<String> ids = new HashSet<>();
+        for (int more : List.of(3, 4_500, 40)) {
+            random.ints(more, 0, 100_000)
+                    .mapToObj(number -> "a" + number)
+                    .filter(ids::add)
+                    .forEach(id -> wallet.open(id, "customer"));
+            for (String prefix :
+                    List.of("A", "a", "a1", "a77", "b", ids.iterator().next())) {
+                long count = ids.stream().filter(id -> id.startsWith(prefix)).count();
+                has(
+                        wallet.call("GET /v1/balances/sum", Map.of("prefix", prefix)),
+                        count == 0 ? "'sums':[]" : "'accounts':" + count + ",");
+            }
+        }
     }
 
     private void grow(int from, int to) {

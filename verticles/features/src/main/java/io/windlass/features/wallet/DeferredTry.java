@@ -1,0 +1,152 @@
+package io.windlass.features.wallet;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.holds.TryPart;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.tcc.Share;
+import io.windlass.features.wallet.tcc.TryBranch;
+import io.windlass.features.wallet.tcc.TryEvent;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.record.DescribedEvent;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.FreesSpace;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The try of a group whose payer may lack only money in flight. It waits outside its channel, where the message that
+ * frees the money may be behind it.
+ *
+ * @param branch the message, unless {@code part} is
+ * @param needed the available balance with which the payer can pay
+ * @param untilNanos when it is refused after all, since groups may wait for each other
+ */
+record DeferredTry(
+        Id id, Optional<TryBranch> branch, Optional<TryPart> part, Id128 payer, long needed, long untilNanos) {
+    static final RecordTable<Id, DeferredTry> ROWS = RecordTable.of("deferred-tries", Id.class, DeferredTry.class);
+
+    private static final int ROWS_MAX = 1_000;
+    private static final long WAIT_NANOS = 4_000_000_000L;
+
+    /** Partitions give up one after the other, so that one of two deadlocked groups is paid. */
+    private static final long STAGGER_NANOS = 750_000_000L;
+
+    /** An {@link Arrival}, whose own layout cannot be a key. */
+    record Id(int from, long number) {
+        static Id of(Arrival arrival) {
+            return new Id(arrival.from(), arrival.number());
+        }
+    }
+
+    /** Defers the refusal of a new try if it can wait; other outcomes stay as they are. */
+    static Outcome<Wallets> instead(Outcome<Wallets> outcome, Wallets state, Moment moment) {
+        long untilNanos = moment.timeNanos() + WAIT_NANOS + STAGGER_NANOS * moment.partition();
+        return of(outcome, state, untilNanos)
+                .filter(row -> rows(state).count() < ROWS_MAX && row.waits(state, 0))
+                .map(row -> Outcome.preferring(
+                        new TryDeferred(row),
+                        ((Outcome.Logged<Wallets>) outcome).events().get(0)))
+                .orElse(outcome);
+    }
+
+    /** Passes on the commands for the tries whose wait is over. */
+    static void due(Wallets committed, Deadlines deadlines, Consumer<Command<Wallets>> due) {
+        for (int i = 0; i < rows(committed).count(); i++) {
+            DeferredTry row = rows(committed).at(i);
+            long onHold = Holds.of(committed).heldBy(row.payer);
+            if (!row.waits(committed, onHold) || deadlines.isDue(row.untilNanos)) {
+                due.accept(new ResumeTry(row.id, onHold));
+            }
+        }
+    }
+
+    private static Optional<DeferredTry> of(Outcome<Wallets> outcome, Wallets state, long untilNanos) {
+        if (!(outcome instanceof Outcome.Logged<Wallets> logged
+                && logged.events().get(0) instanceof TryEvent tried)) {
+            return Optional.empty();
+        }
+        return tried.failure()
+                .filter(no -> no.denial().why() == WalletRejection.INSUFFICIENT_FUNDS)
+                .map(no -> {
+                    Share debit = tried.debit(no.leg());
+                    long lacking = -debit.amount() - no.denial().available();
+                    return new DeferredTry(
+                            Id.of(tried.cause().arrival()),
+                            tried.cause() instanceof TryBranch branch ? Optional.of(branch) : Optional.empty(),
+                            tried.cause() instanceof TryPart part ? Optional.of(part) : Optional.empty(),
+                            debit.account(),
+                            WalletWaits.standing(debit.account(), state).available() + lacking,
+                            untilNanos);
+                });
+    }
+
+    private static Records<Id, DeferredTry> rows(Wallets state) {
+        return ((WalletState) state).deferred;
+    }
+
+    private boolean waits(Wallets state, long onHold) {
+        Balances now = WalletWaits.standing(payer, state);
+        long lacking = needed - now.available();
+        return lacking > 0 && lacking <= now.held() - onHold && ((WalletState) state).hasInFlight();
+    }
+
+    private ChannelCommand<Wallets> message() {
+        return branch.isPresent() ? branch.get() : part.orElseThrow();
+    }
+
+    /**
+     * Decides a deferred try again.
+     *
+     * @param onHold the sum of the payer's open holds, which only committed rows tell; {@link #FINAL} ends the wait
+     */
+    @Message(value = 0x0137, format = 4)
+    record ResumeTry(Id id, long onHold) implements WalletCommand, FreesSpace {
+        static final long FINAL = Long.MAX_VALUE;
+
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return rows(state).find(id).map(row -> resume(row, state, moment)).orElse(Outcome.answered(Answer.done()));
+        }
+
+        private Outcome<Wallets> resume(DeferredTry row, Wallets state, Moment moment) {
+            Outcome<Wallets> outcome = row.message().decideNext(state, moment);
+            return of(outcome, state, row.untilNanos)
+                    .filter(next -> moment.timeNanos() < row.untilNanos
+                            && next.waits(state, next.payer.equals(row.payer) ? onHold : 0))
+                    .map(next -> Outcome.logged(new TryDeferred(next)))
+                    .orElse(outcome);
+        }
+
+        @Override
+        public long touch(Wallets state) {
+            return rows(state).find(id).map(row -> row.message().touch(state)).orElse(0L);
+        }
+    }
+
+    /** A try has begun to wait, or waits on. */
+    @Message(value = 0x01B7, format = 4)
+    record TryDeferred(DeferredTry row) implements DescribedEvent<Wallets> {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            ((WalletState) state).takeTry(row.message().arrival());
+            rows(state).put(row);
+        }
+
+        @Override
+        public Command<Wallets> cause(Wallets state) {
+            return rows(state).contains(row.id) ? new ResumeTry(row.id, 0) : row.message();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.windlass.features.wallet.ledger;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The committed accounts in the order of tenant and id. Readers extend it on demand, so that neither a start nor a new
+ * account pays for it. A {@code NameIndex} would take over a hundred bytes for each account, and this takes four.
+ */
+public final class SortedAccounts {
+    /** The accounts that are sorted in before other work gets its turn. */
+    private static final int STEP = 2_048;
+
+    private static final Comparator<Entry> ORDER =
+            Comparator.comparingInt(Entry::tenant).thenComparing(Entry::id);
+
+    private final Wallets state;
+    private int[] numbers = {};
+    private int count;
+
+    private record Entry(int tenant, String id, int number) {}
+
+    public SortedAccounts(Wallets state) {
+        this.state = state;
+    }
+
+    /** Takes a step towards having all accounts; returns whether it has them. */
+    public boolean extend() {
+        int wanted = (int) state.accountCount();
+        // Rows that are loaded again may be those of an earlier moment.
+        count = count > wanted ? 0 : count;
+        List<Entry> added = IntStream.rangeClosed(count + 1, Math.min(wanted, count + STEP))
+                .mapToObj(this::entry)
+                .sorted(ORDER)
+                .toList();
+        if (numbers.length < wanted) {
+            numbers = Arrays.copyOf(numbers, wanted + STEP);
+        }
+        int end = count;
+        for (int i = added.size() - 1; i >= 0; i--) {
+            int place = search(added.get(i), end);
+            System.arraycopy(numbers, place, numbers, place + i + 1, end - place);
+            numbers[place + i] = added.get(i).number;
+            end = place;
+        }
+        count += added.size();
+        return count == wanted;
+    }
+
+    /** Returns up to {@code limit} accounts with a prefix, beginning at the id {@code first}. */
+    public List<WalletAccount> from(int tenant, String prefix, String first, int limit) {
+        return Arrays.stream(numbers, search(new Entry(tenant, first, 0), count), count)
+                .limit(limit)
+                .mapToObj(this::entry)
+                .takeWhile(entry -> entry.tenant == tenant && entry.id.startsWith(prefix))
+                .map(entry -> state.numbered(entry.number))
+                .toList();
+    }
+
+    /** The number of entries before {@code end} that precede {@code sought}. */
+    private int search(Entry sought, int end) {
+        int low = 0;
+        int high = end;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (ORDER.compare(entry(numbers[middle]), sought) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private Entry entry(int number) {
+        AccountView account = state.debited();
+        state.view(state.handleAt(number), account);
+        return new Entry(account.tenant(), state.idOf(account.handle()), number);
+    }
+}
