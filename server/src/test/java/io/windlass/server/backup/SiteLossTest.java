@@ -116,7 +116,7 @@ class SiteLossTest {
                 http.startGet(path, header, old).join().expect(400).has("/code", "unknown-position");
             }
             String freeze = "/v1/accounts/c0/freeze";
-            String body = "{\"if_version\":1}";
+            String body = "{\"direction\":\"both\",\"if_version\":1}";
             http.post(freeze, body, header, old).expect(400).has("/code", "unknown-position");
             http.post(freeze, body, header, http.get("/v1/info").at("/cluster_id"))
                     .expect(200);
