@@ -6,7 +6,7 @@
 #   docker compose up -d && docker compose cp node-1:/tls/authority.crt .
 # For other machines, replace localhost and 127.0.0.1 below. To grow, certify a node, add it to the services and to
 # WINDLASS_PEERS_NODES, and run windlass cluster rebalance. After windlass cluster remove, delete its service.
-# A cluster without TLS upgrades by changing only the image in its own file: see manual/install.md.
+# A cluster without TLS upgrades by changing only the image in its own file: see manual/upgrading.md.
 name: windlass
 
 x-node: &node

@@ -7,7 +7,7 @@
 #   kubectl apply -f kubernetes.yaml
 # To grow, give the next pod a certificate and a service, scale up, and run windlass cluster rebalance. To shrink, run
 # windlass cluster remove for the last pod, scale down, and delete its volume.
-# A cluster without TLS upgrades by changing only the image in its own file: see manual/install.md.
+# A cluster without TLS upgrades by changing only the image in its own file: see manual/upgrading.md.
 apiVersion: v1
 kind: Service
 metadata:

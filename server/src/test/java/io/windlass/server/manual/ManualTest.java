@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.it.harness.ManualPages;
-import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.Session;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +18,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ManualTest {
-    private static final String FOLDER = "server/src/main/resources/manual/";
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[.*?\\]\\((.*?)\\) \\| .* \\|$");
     private static final Pattern LINK = Pattern.compile("(?<!\\w)\\[[^]]+\\]\\(([^)]+)\\)");
     private static final Pattern HTML_LINK = Pattern.compile("href=\"/docs/([a-z-]*)(#[^\"]+)?\"");
     private static final Pattern COMMAND = Pattern.compile("(?s)\"command\"><code>(.*?)</code>");
@@ -41,19 +38,12 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeListsThePagesOfTheIndex() throws IOException {
-        String readme = Files.readString(Project.root().resolve("README.md"));
-        String listed = readme.substring(readme.indexOf("## Manual"), readme.indexOf("[CONTRIB"));
-        assertEquals(all(ROW, ManualPages.read("index").replace("../", "")), all(LINK, listed.replace(FOLDER, "")));
-    }
-
-    @Test
     void everyLinkBetweenFilesLeadsSomewhere() throws IOException {
         for (Path page : ManualPages.all()) {
             for (String link : all(LINK, Files.readString(page))) {
-                if (!link.contains("://") && !link.startsWith("/") && !link.startsWith("#")) {
+                if (!link.contains("://") && !link.startsWith("#")) {
                     Path file = page.resolveSibling(link.replaceAll("#.*", ""));
-                    assertTrue(Files.exists(file), () -> page + " links to " + link);
+                    assertTrue(!link.startsWith("/") && Files.exists(file), () -> page + " links to " + link);
                 }
             }
         }

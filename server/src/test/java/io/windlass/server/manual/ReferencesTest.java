@@ -10,8 +10,10 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.webhook.AnnouncedEvents;
 import io.windlass.server.it.harness.ManualPages;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -79,6 +81,31 @@ class ReferencesTest {
             page.append(row(code(name), meter.type(), labels, meter.help()));
         });
         ManualPages.assertGenerated("meters", "## All meters\n\n", page.toString());
+    }
+
+    @Test
+    void sizingIsComputedFromTheReport() throws IOException {
+        List<String> report = Files.readAllLines(Project.root().resolve("perf/results/current.md"));
+        String rows = processors(report, "transfers in binary batches", "binary batches, one node")
+                + processors(report, "single transfers by HTTP,", "single requests, one node")
+                + processors(report, "real transfers", "the same with a key, text ids and descriptions")
+                + processors(report, "single transfers by HTTP between", "single requests, three nodes together")
+                + processors(report, "transfers with 12 partitions", "the same with 12 partitions");
+        ManualPages.assertGenerated("sizing", "for 1,000,000 |\n|---|---:|---:|\n", rows);
+    }
+
+    /** A row of Sizing, from the first processor time that follows {@code load} in the report. */
+    private static String processors(List<String> report, String load, String title) {
+        String cost = report.stream()
+                .dropWhile(line -> !line.startsWith("| " + load))
+                .filter(line -> line.startsWith("| processor seconds"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the report has no processor time for " + load));
+        double forMillion = 2 * Double.parseDouble(cost.split("\\|", -1)[2].replace(",", ""));
+        return row(
+                cost.contains("unsteady") ? title + ", unsteady" : title,
+                String.format(Locale.ROOT, "%.2f", forMillion / 100),
+                String.format(Locale.ROOT, "%,.0f", Math.ceil(forMillion)));
     }
 
     /** A table of codes, then those whose title only repeats the code. */

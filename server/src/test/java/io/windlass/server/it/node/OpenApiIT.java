@@ -19,6 +19,7 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.JsonSchema;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
@@ -65,6 +66,25 @@ class OpenApiIT {
     @AfterAll
     static void stop() {
         server.close();
+    }
+
+    @Test
+    void theManualListsEveryRoute() throws IOException {
+        StringBuilder page = new StringBuilder();
+        for (JsonNode tag : document.get("tags")) {
+            page.append("\n## " + tag.get("name").asText() + "\n\n| route | does |\n|---|---|\n");
+            for (Map.Entry<String, JsonNode> path : document.get("paths").properties()) {
+                path.getValue().properties().stream()
+                        .filter(method -> method.getValue().at("/tags/0").equals(tag.get("name")))
+                        .forEach(method -> page.append(routeRow(method.getKey(), path.getKey(), method.getValue())));
+            }
+        }
+        ManualPages.assertGenerated("routes", "generated from `/openapi.json`.\n", page.toString());
+    }
+
+    private static String routeRow(String method, String path, JsonNode operation) {
+        String summary = operation.get("summary").asText().replaceAll("[|*<]", "\\\\$0");
+        return "| `" + method.toUpperCase(Locale.ROOT) + " " + path + "` | " + summary + " |\n";
     }
 
     @Test
