@@ -112,6 +112,13 @@ groups:
           summary: "A webhook has given up events"
           description: "GET /v1/webhooks/ID/status counts them. Mend the receiver, then resend or rewind."
 
+      - alert: WindlassSamplesDamaged
+        expr: windlass_samples_damaged_blocks > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "A block of samples on {{ $labels.instance }} is damaged"
+          description: "The other samples are served. The log names the file: check the disk."
+
       - alert: WindlassFilesDamaged
         expr: windlass_damaged_files > 0
         for: 15m
