@@ -1,5 +1,6 @@
 package io.windlass.metrics.api;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -187,7 +188,11 @@ public final class ScrapeApi {
     private static Optional<PrometheusConfig> file(Map<String, String> texts) {
         Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
                 .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
-        config.ifPresent(read -> read.file().hideIgnored());
+        config.ifPresent(read -> {
+read.file().hideIgnored();
+for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
+headers.properties().forEach(header -> header.setValue(TextNode.valueOf(Secrets.MASK)));
+}});
         return config;
     }
 

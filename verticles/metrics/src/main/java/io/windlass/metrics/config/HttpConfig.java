@@ -1,5 +1,6 @@
 package io.windlass.metrics.config;
 
+import java.util.stream.Collectors;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.effect.HttpOptions;
@@ -139,12 +140,21 @@ public final class HttpConfig {
         return login;
     }
 
-    private static List<Header> headers(Section all) {
+    private static void checkHeader(Section all, String name) {
+if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+throw all.invalid(name, "this header cannot be set");
+}}
+
+/** Reads headers that have one text each. */
+public static Map<String, String> plainHeaders(Section all) {
+all.names().forEach(name -> checkHeader(all, name));
+return all.names().stream().collect(Collectors.toMap(name -> name, name -> line(all, name).text()));
+}
+
+private static List<Header> headers(Section all) {
         List<Header> headers = new ArrayList<>();
         for (String name : all.names()) {
-            if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-                throw all.invalid(name, "this header cannot be set");
-            }
+            checkHeader(all, name);
             Section header = all.section(name);
             for (String kind : List.of("values", "secrets")) {
                 for (String text : header.texts(kind)) {

@@ -98,7 +98,7 @@ public final class SampleReplication {
 
     /** Begins to send what is added here. */
     void begin() throws IOException {
-        stores.whenAdded(this::added);
+        if (stores.room().keepsSamples()) { stores.whenAdded(this::added); }
         holding.follow(this);
     }
 

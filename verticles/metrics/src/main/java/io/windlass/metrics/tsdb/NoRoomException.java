@@ -11,7 +11,7 @@ public final class NoRoomException extends RuntimeException {
         this.isOfDisk = isOfDisk;
     }
 
-    static NoRoomException disk(String message) {
+    public static NoRoomException disk(String message) {
         return new NoRoomException(message, true);
     }
 

@@ -29,6 +29,7 @@ public final class SampleBatch {
     private int size;
     private Optional<StoredSeries> current = Optional.empty();
     private int refused;
+private long passingBytes;
 
     SampleBatch(SampleStore store, Arrival arrival, boolean isOwn) {
         this.store = store;
@@ -83,7 +84,20 @@ public final class SampleBatch {
         current = make(labels);
     }
 
-    private Optional<StoredSeries> make(Labels labels) {
+    /** A series that lives only as long as this batch. */
+private StoredSeries passing(Labels labels) {
+SeriesKey key = SeriesKey.of(labels);
+key.checkLength();
+long bytes = SeriesIndex.bytesOf(key, labels);
+arrival.take(bytes);
+passingBytes += bytes;
+StoredSeries made = new StoredSeries(0, key, labels);
+made.isGone = true;
+return made;
+}
+
+private Optional<StoredSeries> make(Labels labels) {
+if (!store.room.keepsSamples()) { return Optional.of(passing(labels)); }
         Optional<StoredSeries> made = store.make(labels, isOwn);
         if (made.isPresent() || hasRetired) {
             return made;
@@ -172,7 +186,7 @@ public final class SampleBatch {
     }
 
     /** Empties a batch that the store has taken; the current series stays. */
-    void reset() {
+    void reset() { arrival.release(passingBytes); passingBytes = 0;
         size = 0;
         refused = 0;
         hasRetired = false;

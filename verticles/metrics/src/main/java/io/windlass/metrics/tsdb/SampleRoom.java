@@ -42,6 +42,7 @@ public final class SampleRoom {
     private final BooleanSupplier hasDiskRoom;
     private final Set<StoreHead> stores = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean wasShort = new AtomicBoolean();
+private volatile boolean keepsSamples = true;
 
     /**
      * Divides the memory.
@@ -67,7 +68,12 @@ public final class SampleRoom {
         return all.limit() / 100 * percent;
     }
 
-    /** The memory for samples that wait for another store. */
+    /** Lets the stores pass new samples to their listeners, and keep neither them nor their series. */
+public void keepNoSamples() { keepsSamples = false; }
+
+public boolean keepsSamples() { return keepsSamples; }
+
+/** The memory for samples on their way to another store. */
     public MemoryPool forwarding() {
         return forwarding;
     }
@@ -105,7 +111,7 @@ public final class SampleRoom {
         return percent(OWN_PERCENT);
     }
 
-    boolean hasDiskRoom() {
+    public boolean hasDiskRoom() {
         return hasDiskRoom.getAsBoolean();
     }
 
@@ -132,7 +138,7 @@ public final class SampleRoom {
         return hasDiskRoom() ? Optional.empty() : Optional.of("the disk has no room for samples" + ADVICE);
     }
 
-    static String refusal(IOException failure) {
+    public static String refusal(IOException failure) {
         // The message of other failures names a path of the host.
         String reason = failure instanceof FileSystemException ofFile ? ofFile.getReason() : failure.getMessage();
         return "the disk does not take samples" + (reason == null ? "" : " (" + reason + ")") + ADVICE;

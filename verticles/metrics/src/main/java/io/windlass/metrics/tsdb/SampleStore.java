@@ -34,7 +34,7 @@ public final class SampleStore implements SampleSource, Closeable {
     private final Object lock = new Object();
     private final LongSupplier clock;
     private final RetentionFile retention;
-    private final SampleRoom room;
+    final SampleRoom room;
     private final Allowance labels;
     private final Allowance samples;
     private final SeriesCatalog catalog;
@@ -152,8 +152,8 @@ public final class SampleStore implements SampleSource, Closeable {
      *
      * @throws NoRoomException if the disk or the memory takes no more; some may have been added
      */
-    public SampleBatch.Outcome add(SampleBatch batch) {
-        try {
+    public SampleBatch.Outcome add(SampleBatch batch) { try {
+if (!room.keepsSamples()) { return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused()); }
             long now = clock.getAsLong();
             return append(batch, now - retention().millis(), now + FUTURE_MILLIS);
         } finally {

@@ -37,7 +37,7 @@ public final class WriteRequest {
     private static final int SYMBOL = 0x22;
     private static final int SERIES_2 = 0x2A;
     private static final int LABEL = 0x0A;
-    private static final int HISTOGRAM = 0x22;
+    static final int HISTOGRAM = 0x22;
 
     private WriteRequest() {}
 
@@ -162,69 +162,36 @@ public final class WriteRequest {
         batch.add(time, value);
     }
 
-    /** An encoded message and its number of samples. */
-    public record Part(byte[] message, int samples) {}
-
     /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
-    public static void write(SampleBatch batch, Consumer<Part> messages) {
-        write(batch, index -> true, messages);
-    }
+public static void write(SampleBatch batch, Consumer<byte[]> messages) {
+WriteRequestBuilder writer = new WriteRequestBuilder();
+for (int i = 0; i < batch.size(); i++) {
+writer.series(batch.series(i).key);
+writer.sample(batch.time(i), batch.value(i));
+if (writer.length() > MESSAGE_BYTES || i == batch.size() - 1) {
+messages.accept(writer.finish());
+}}}
 
-    /**
-     * The same for the samples at some indexes, without native histograms, whose parts only a
-     * Windlass can put together.
-     */
-    public static void writeNumbers(SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
-        write(batch, index -> !batch.series(index).isPart && isTaken.test(index), messages);
-    }
+/** Splits a message of this node between its series; none if it has only one. */
+public static List<byte[]> halves(byte[] message) {
+List<Integer> starts = new ArrayList<>();
+for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); in.skip(in.tag())) {
+starts.add(in.position());
+}
+int middle = starts.get(starts.size() / 2);
+return middle == 0 ? List.of() : List.of(Arrays.copyOf(message, middle), Arrays.copyOfRange(message, middle, message.length));
+}
 
-    /** Splits a message that {@link #write} made between its series; none if it has only one. */
-    public static List<Part> halves(byte[] message) {
-        List<Integer> ends = new ArrayList<>();
-        List<Integer> counts = new ArrayList<>();
-        int samples = 0;
-        for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); ) {
-            in.tag();
-            for (WireReader series = in.message(); series.hasNext(); ) {
-                int tag = series.tag();
-                series.skip(tag);
-                samples += tag == SAMPLE ? 1 : 0;
-            }
-            ends.add(in.position());
-            counts.add(samples);
-        }
-        if (ends.size() < 2) {
-            return List.of();
-        }
-        int last = ends.size() / 2 - 1;
-        return List.of(
-                new Part(Arrays.copyOf(message, ends.get(last)), counts.get(last)),
-                new Part(Arrays.copyOfRange(message, ends.get(last), message.length), samples - counts.get(last)));
-    }
-
-    private static void write(SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
-        WriteRequestBuilder writer = new WriteRequestBuilder();
-        Optional<StoredSeries> last = Optional.empty();
-        int samples = 0;
-        for (int i = 0; i < batch.size(); i++) {
-            StoredSeries series = batch.series(i);
-            if (!isTaken.test(i)) {
-                continue;
-            }
-            if (writer.length() > MESSAGE_BYTES) {
-                messages.accept(new Part(writer.finish(), samples));
-                last = Optional.empty();
-                samples = 0;
-            }
-            if (last.isEmpty() || last.get() != series) {
-                writer.series(series);
-                last = Optional.of(series);
-            }
-            writer.sample(batch.time(i), batch.value(i));
-            samples++;
-        }
-        if (samples > 0) {
-            messages.accept(new Part(writer.finish(), samples));
-        }
-    }
+/** Counts the samples in a message of this node. */
+public static int samples(byte[] message) {
+int samples = 0;
+for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); ) {
+in.tag();
+for (WireReader series = in.message(); series.hasNext(); ) {
+int tag = series.tag();
+series.skip(tag);
+samples += tag == LABEL ? 0 : 1;
+}}
+return samples;
+}
 }

@@ -1,15 +1,24 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.promql.series.Histogram;
 /** Encodes samples as a {@link WriteRequest}, series by series. Not thread-safe. */
 final class WriteRequestBuilder {
     private final ProtobufBuffer out = new ProtobufBuffer();
     private final ProtobufBuffer series = new ProtobufBuffer();
 
-    /** Names the series of the next samples. */
-    void series(StoredSeries next) {
-        endSeries();
-        series.put(next.key.toBytes());
-    }
+    private SeriesKey key;
+
+/** Names the series of the next samples. */
+void series(SeriesKey next) {
+if (series.length() == 0 || !next.equals(key)) {
+endSeries();
+key = next;
+series.put(next.toBytes());
+}}
+
+void histogram(long time, Histogram histogram) {
+series.field(WriteRequest.HISTOGRAM, HistogramWire.write(time, histogram));
+}
 
     void sample(long time, double value) {
         series.put(WriteRequest.SAMPLE).varint(2 + Double.BYTES + ProtobufBuffer.width(time));

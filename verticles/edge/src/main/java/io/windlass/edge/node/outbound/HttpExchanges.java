@@ -41,25 +41,28 @@ public final class HttpExchanges {
      * @param timeoutMillis for all of it, after which the connection is closed
      */
     public <T> Future<T> send(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
-        Promise<T> result = Promise.promise();
+        return send(call, Buffer.buffer(call.body()), timeoutMillis, reader, Promise.promise()); }
+
+/** The same with a binary body. The caller may fail {@code result}, which ends the request. */
+public <T> Future<T> send(HttpCall call, Buffer body, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader, Promise<T> result) {
         Function<Prepared, Future<T>> send =
                 prepared -> new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
                         .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
         SecretFiles.read(vertx, call.tenant(), call.options())
-                .compose(files -> prepare(call, files, timeoutMillis))
+                .compose(files -> prepare(call, body, files, timeoutMillis))
                 .compose(send)
                 .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
-                .onComplete(result);
+                .onComplete(result::tryComplete, result::tryFail);
         return result.future();
     }
 
     /** The options of a call with the texts of their files. */
-    private record Prepared(MultiMap headers, HttpOptions.Tls tls) {}
+    private record Prepared(Buffer body, MultiMap headers, HttpOptions.Tls tls) {}
 
-    private Future<Prepared> prepare(HttpCall call, SecretFiles files, long timeoutMillis) {
+    private Future<Prepared> prepare(HttpCall call, Buffer body, SecretFiles files, long timeoutMillis) {
         MultiMap headers = HttpHeaders.headers();
         call.options().headers().forEach(one -> headers.add(one.name(), files.text(one.value())));
-        Prepared prepared = new Prepared(headers, files.inlined(call.options().tls()));
+        Prepared prepared = new Prepared(body, headers, files.inlined(call.options().tls()));
         return call.options()
                 .login()
                 .map(login -> authorization(call.tenant(), login, files, timeoutMillis))
@@ -123,7 +126,7 @@ public final class HttpExchanges {
             if (request.getMethod().equals(HttpMethod.GET)) {
                 request.end();
             } else {
-                request.end(Buffer.buffer(call.body()));
+                request.end(prepared.body());
             }
         }
 

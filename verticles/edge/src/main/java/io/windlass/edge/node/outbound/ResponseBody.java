@@ -20,7 +20,11 @@ public final class ResponseBody {
         if (response.statusCode() != 200) {
             return Future.failedFuture("server returned HTTP status " + response.statusCode());
         }
-        Promise<Buffer> whole = Promise.promise();
+        return readAny(response, bytesMax, memory); }
+
+/** The same, whatever the status is. */
+public static Future<Buffer> readAny(HttpClientResponse response, int bytesMax, IntConsumer memory) {
+Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
         response.exceptionHandler(whole::tryFail);
         response.handler(piece -> {

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 public final class QueryRoom {
     private static final long TURN_NANOS = 10_000_000;
     private static final long WAIT_NANOS = 10_000_000_000L;
-    private static final long LOOK_MILLIS = 100;
+    static final long LOOK_MILLIS = 100;
 
     private final MemoryPool all;
     private final MemoryPool requests;

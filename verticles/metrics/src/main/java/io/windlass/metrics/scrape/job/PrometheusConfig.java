@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  *
  * @param file as it is written, with its warnings and its unsupported members
  */
-public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
+public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinations, Section file) {
     private static final int JOBS_MAX = 1_000;
 
     /** The members that change nothing of what is collected, with what takes their place. */
@@ -28,8 +28,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
             "the node routes alerts itself, and does not relabel them: upload"
                     + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
                     + " over to Alertmanager with a receiver",
-            "remote_write",
-            "forwarding is a setting of the node: set metrics.forward.url",
+            
             "remote_read",
             "queries read only the samples of this store: copy others with" + " windlass import",
             "storage",
@@ -74,8 +73,8 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
         if (file.has("otlp")) {
             file.unsupported("otlp", "OTLP has no options: set the attributes in the collector");
         }
-        file.end();
-        return new PrometheusConfig(jobs, file);
+        List<Destination> destinations = Destination.all(file, memory);
+file.end(); return new PrometheusConfig(jobs, destinations, file);
     }
 
     private static JobDefaults global(Section global) {

@@ -39,7 +39,7 @@ public final class RecordFile implements Closeable {
     private static final int WAITING_BYTES = 1 << 12;
     private static final int SHORT_BYTES = 512;
 
-    private static final int RECORD_BYTES_MAX = 1 << 17;
+    public static final int RECORD_BYTES_MAX = 1 << 17;
     private static final RecordScan.Layout LAYOUT =
             new RecordScan.Layout(0, HEAD, 0, 1, RECORD_BYTES_MAX, Integer.BYTES, HEAD);
 

@@ -1,0 +1,71 @@
+package io.windlass.metrics.forward;
+
+import io.windlass.kernel.effect.HttpOptions;
+import io.windlass.kernel.effect.HttpCall;
+import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.tsdb.OutgoingSamples.HistogramForm;
+/**
+ * The store that gets the samples of all tenants. Its URLs may have {@link #TENANT}.
+ *
+ * @param url takes remote_write; empty if there is no such store
+ * @param token authenticates the node; empty for none
+ * @param queryUrl the URL in front of its {@code /api/v1/query}; empty if the node keeps the samples too
+ * @param kind one of {@link #KINDS}, or empty
+ * @param queueBytes the disk that the samples of one tenant for one store may take
+ */
+public record ForwardSettings(String url, String token, String queryUrl, String kind, long queueBytes) {
+    public static final String TENANT = "{tenant}";
+    private static final String VICTORIA = "victoriametrics";
+    private static final String THANOS = "thanos";
+    public static final List<String> KINDS = List.of(VICTORIA, "mimir", THANOS);
+
+    static final String NAME = "settings";
+    static final String TENANT_LABEL = "windlass_tenant";
+
+    /** Whether that store replaces the node's own. */
+    public boolean isOutside() {
+        return !queryUrl.isEmpty();
+    }
+
+    /** A single VictoriaMetrics has no tenants. */
+    private boolean labelsTenants() {
+        return kind.equals(VICTORIA) && !url.contains(TENANT);
+    }
+
+    private static String label(int tenant) {
+        return tenant == 0 ? "" : Integer.toUnsignedString(tenant);
+    }
+
+    Destination destination(int tenant) {
+        String own = label(tenant);
+        boolean isLabeled = labelsTenants();
+        return new Destination(NAME, url.replace(TENANT, Integer.toUnsignedString(tenant)), headers(tenant), HttpOptions.PLAIN,
+                Destination.TIMEOUT_MILLIS,
+                labels -> isLabeled && !labels.get(TENANT_LABEL).equals(own) ? labels.with(TENANT_LABEL, own) : labels,
+                kind.equals(VICTORIA) ? HistogramForm.VMRANGE : HistogramForm.NATIVE);
+    }
+
+    /** A query that sees only the series of {@code tenant}, and fails if a part of the store is down. */
+    HttpCall query(int tenant, String path, String form) {
+        String address = queryUrl.replace(TENANT, Integer.toUnsignedString(tenant)) + path
+                + (kind.equals(VICTORIA) ? "?deny_partial_response=1" : "?partial_response=false")
+                + (labelsTenants() ? "&extra_label=" + TENANT_LABEL + "%3D" + label(tenant) : "");
+        Map<String, String> headers = headers(tenant);
+        headers.put("Content-Type", "application/x-www-form-urlencoded");
+        return path.endsWith("/values")
+                ? new HttpCall("GET", address + "&" + form, headers, "", HttpCall.OF_SETTINGS)
+                : new HttpCall("POST", address, headers, form, HttpCall.OF_SETTINGS);
+    }
+
+    private Map<String, String> headers(int tenant) {
+        Map<String, String> headers = new HashMap<>();
+        headers.put(kind.equals(THANOS) ? "THANOS-TENANT" : "X-Scope-OrgID", Integer.toUnsignedString(tenant));
+        if (!token.isEmpty()) {
+            headers.put("Authorization", "Bearer " + token);
+        }
+        return headers;
+    }
+}

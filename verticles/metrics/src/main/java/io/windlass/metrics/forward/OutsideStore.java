@@ -1,0 +1,120 @@
+package io.windlass.metrics.forward;
+
+import java.net.URLEncoder;
+import io.windlass.metrics.promql.QuerySource;
+import io.windlass.metrics.promql.QueryResult;
+import io.windlass.edge.node.outbound.ResponseBody;
+import java.util.Map;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.vertx.core.Promise;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import io.windlass.edge.node.outbound.HttpExchanges;
+import java.nio.charset.StandardCharsets;
+import io.windlass.kernel.effect.HttpCall;
+import io.vertx.core.buffer.Buffer;
+import io.windlass.metrics.promql.series.Numbers;
+import java.util.function.IntConsumer;
+import java.util.concurrent.CountDownLatch;
+/** Asks the store that replaces the node's own, by the API of Prometheus. Used by workers, which wait. */
+public final class OutsideStore {
+    private static final long TIMEOUT_MILLIS = 120_000;
+    private static final int BYTES_MAX = 1 << 30;
+
+    /** The memory for a byte of an answer in a growing buffer. */
+    private static final int EXPANSION = 3;
+
+    /** A store takes seconds to show what it has received. */
+    private static final long SETTLE_MILLIS = 10_000;
+
+    private static final long HOLD_MILLIS_MAX = 300_000;
+
+    private final ForwardSettings settings;
+    private final HttpExchanges http;
+    private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
+    private volatile long failedAt;
+
+    /** A response with JSON. */
+    public record Response(int status, Buffer body) {}
+
+    /** The time in which some node has been behind with a tenant's samples. */
+    private record Backlog(long fromMillis, long toMillis) {}
+
+    public OutsideStore(ForwardSettings settings, HttpExchanges http) {
+        this.settings = settings;
+        this.http = http;
+    }
+
+    /** Notes that a node has old samples of a tenant in its queue. */
+    public void noteBacklog(int tenant) {
+        long now = System.currentTimeMillis();
+        backlogs.merge(tenant, new Backlog(now, now + SETTLE_MILLIS), (old, next) -> old.toMillis < now ? next : new Backlog(old.fromMillis, next.toMillis));
+    }
+
+    /** Returns a result, or the store's refusal of the query; throws a {@link QueryException} if the store fails. */
+    public Response ask(int tenant, String path, String form, SampleBudget budget) {
+        HttpCall call = settings.query(tenant, path, form);
+        Promise<Response> result = Promise.promise();
+        CountDownLatch done = new CountDownLatch(1);
+        // The event loop uses the budget only while this thread waits.
+        IntConsumer memory = bytes -> {
+            synchronized (done) {
+                if (!result.future().isComplete()) {
+                    budget.takeBytes((long) EXPANSION * bytes);
+                }
+            }
+        };
+        http.send(call, Buffer.buffer(call.body()), TIMEOUT_MILLIS,
+                head -> ResponseBody.readAny(head, BYTES_MAX, memory).map(body -> new Response(head.statusCode(), body)), result)
+                .onComplete(end -> done.countDown());
+        try {
+            budget.await(done);
+        } finally {
+            synchronized (done) {
+                result.tryFail("the query has ended");
+            }
+        }
+        Throwable failure = result.future().cause();
+        if (failure instanceof QueryException tooLarge) {
+            throw tooLarge;
+        }
+        Response response = result.future().result();
+        if (failure != null || !Set.of(200, 400, 422).contains(response.status)) {
+            failedAt = System.currentTimeMillis();
+            throw QueryException.timeout("the outside store fails: " + (failure == null ? "status " + response.status : failure.getMessage()));
+        }
+        return response;
+    }
+
+    /** The samples of a tenant, as rules read them. */
+    public QuerySource of(int tenant) {
+        return new QuerySource() {
+            @Override
+            public QueryResult instant(String query, long atMillis, SampleBudget budget) {
+                return evaluate(tenant, "/api/v1/query", query, "&time=" + seconds(atMillis), budget);
+            }
+
+            @Override
+            public QueryResult range(String query, long from, long to, long step, SampleBudget budget) {
+                String times = "&start=" + seconds(from) + "&end=" + seconds(to) + "&step=" + seconds(step);
+                return evaluate(tenant, "/api/v1/query_range", query, times, budget);
+            }
+        };
+    }
+
+    private static String seconds(long millis) {
+        return Numbers.plain(millis / 1e3);
+    }
+
+    /** Fails for a while after an outage, since samples that are still queued would resolve alerts. */
+    private QueryResult evaluate(int tenant, String path, String query, String times, SampleBudget budget) {
+        Response response = ask(tenant, path, "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + times, budget);
+        Backlog backlog = backlogs.getOrDefault(tenant, new Backlog(0, 0));
+        long heldUntil = Math.min(backlog.toMillis, Math.max(backlog.fromMillis, failedAt) + HOLD_MILLIS_MAX);
+        if (System.currentTimeMillis() < heldUntil) {
+            throw QueryException.timeout("the outside store is still receiving queued samples");
+        }
+        return ResultJson.read(response.body.getBytes(), budget);
+    }
+}

@@ -1,0 +1,118 @@
+package io.windlass.metrics.forward;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Locale;
+import io.windlass.metrics.promql.series.Series;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.series.BucketCounts;
+import java.util.TreeMap;
+import java.util.Map;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.limits.QueryException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import io.windlass.metrics.promql.series.Labels;
+import java.io.IOException;
+import io.windlass.metrics.promql.series.Histogram;
+import java.util.stream.IntStream;
+import java.util.TreeSet;
+/** Reads the result of a query from the JSON of Prometheus. */
+final class ResultJson {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The memory for a byte that becomes a tree of objects. */
+    private static final int EXPANSION = 12;
+
+    private ResultJson() {}
+
+    static QueryResult read(byte[] body, SampleBudget budget) {
+        budget.takeBytes((long) EXPANSION * body.length);
+        try {
+            JsonNode all = JSON.readTree(body);
+            if (all.has("error")) {
+                throw QueryException.execution(all.get("error").asText());
+            }
+            QueryResult.Type type = QueryResult.Type.valueOf(all.at("/data/resultType").asText().toUpperCase(Locale.ROOT));
+            JsonNode result = all.at("/data/result");
+            List<Series> series = new ArrayList<>();
+            if (type == QueryResult.Type.SCALAR) {
+                series.add(series(JSON.createObjectNode().set("value", result)));
+            } else if (type != QueryResult.Type.STRING) {
+                result.forEach(one -> series.add(series(one)));
+            }
+            return new QueryResult(type, series, "", List.of(), List.of());
+        } catch (IOException | IllegalArgumentException malformed) {
+            throw QueryException.execution("the outside store sends no result of a query: check metrics.forward.query");
+        }
+    }
+
+    private static Series series(JsonNode one) {
+        Map<String, String> labels = new TreeMap<>();
+        one.path("metric").properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        labels.remove(ForwardSettings.TENANT_LABEL);
+        Map<Long, Double> samples = new TreeMap<>();
+        List<Histogram> histograms = new ArrayList<>();
+        for (String name : List.of("value", "histogram")) {
+            for (JsonNode point : one.has(name) ? List.of(one.get(name)) : one.path(name + "s")) {
+                JsonNode value = point.path(1);
+                samples.put(Math.round(point.path(0).asDouble() * 1e3), value.isObject() ? Series.mark(histograms.size()) : number(value));
+                if (value.isObject()) {
+                    histograms.add(histogram(value));
+                }
+            }
+        }
+        long[] times = samples.keySet().stream().mapToLong(time -> time).toArray();
+        double[] values = samples.values().stream().mapToDouble(value -> value).toArray();
+        return new Series(Labels.of(labels), times, values).with(values, histograms);
+    }
+
+    private static double number(JsonNode text) {
+        return Double.parseDouble(text.asText().replace("Inf", "Infinity"));
+    }
+
+    /** The JSON has only bounds: they give the schema if all are neighbouring powers of one base. */
+    private static Histogram histogram(JsonNode json) {
+        return IntStream.iterate(8, schema -> schema >= -4, schema -> schema - 1).mapToObj(schema -> exponential(json, schema)).flatMap(Optional::stream)
+                .findFirst().orElseGet(() -> custom(json));
+    }
+
+    private static Optional<Histogram> exponential(JsonNode json, int schema) {
+        TreeMap<Integer, Double> positive = new TreeMap<>();
+        TreeMap<Integer, Double> negative = new TreeMap<>();
+        double threshold = 0;
+        double zeros = 0;
+        double scale = Math.pow(2, schema) / Math.log(2);
+        for (JsonNode bucket : json.path("buckets")) {
+            double lower = number(bucket.path(1));
+            double upper = number(bucket.path(2));
+            double outer = scale * Math.log(Math.max(upper, -lower));
+            double inner = scale * Math.log(Math.max(lower, -upper));
+            int index = (int) Math.round(outer);
+            if (lower == -upper) {
+                threshold = upper;
+                zeros = number(bucket.path(3));
+            } else if (Math.abs(outer - index) + Math.abs(inner + 1 - index) < 1e-6) {
+                (upper > 0 ? positive : negative).put(index, number(bucket.path(3)));
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new Histogram(new Histogram.Shape(schema, threshold, List.of()), number(json.path("count")), number(json.path("sum")),
+                zeros, BucketCounts.of(positive), BucketCounts.of(negative), false));
+    }
+
+    private static Histogram custom(JsonNode json) {
+        TreeSet<Double> bounds = new TreeSet<>(List.of(Double.NEGATIVE_INFINITY));
+        TreeMap<Integer, Double> counts = new TreeMap<>();
+        for (JsonNode bucket : json.path("buckets")) {
+            bounds.add(number(bucket.path(1)));
+            counts.put(bounds.size() - 1, number(bucket.path(3)));
+            bounds.add(number(bucket.path(2)));
+        }
+        List<Double> finite = bounds.stream().filter(Double::isFinite).toList();
+        return new Histogram(new Histogram.Shape(Histogram.Shape.CUSTOM, 0, finite), number(json.path("count")), number(json.path("sum")),
+                0, BucketCounts.of(counts), BucketCounts.NONE, false);
+    }
+}
