@@ -74,6 +74,7 @@ public final class NodeMetrics {
                 () -> FileHolders.of(
                         partitions.cluster(),
                         config.groups().of(GroupKind.METRICS).first()));
+        var entries = out.alertEntries(nodes);
         Metrics metrics = new Metrics(
                 vertx,
                 root.resolve(DIRECTORY),
@@ -83,10 +84,10 @@ public final class NodeMetrics {
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom),
                 new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
-                out.retentionLog(),
+                out.retentionLog(entries),
                 config.access().isLegacy());
         Outside calls = out.calls();
-        NodeAlerts alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), calls, config.ways());
+        NodeAlerts alerts = new NodeAlerts(vertx, metrics, entries, calls, config.ways());
         this.outside = alerts.outside();
         this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, calls, nodes.node())));
         metrics.register(registry);

@@ -13,7 +13,6 @@ import io.windlass.metrics.promql.syntax.Matchers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -73,7 +72,7 @@ public final class AlertManagerApi {
         List<String> refusals = entries.exclusively(query.tenant(), () -> {
             AlertState board = board(query);
             List<String> reasons = PostedAlerts.note(sent, board, System.currentTimeMillis());
-            entries.change(query.tenant(), Optional.empty(), board.changes());
+            entries.accept(query.tenant(), board.changes());
             return reasons;
         });
         if (refusals.isEmpty()) {
@@ -139,6 +138,6 @@ public final class AlertManagerApi {
     }
 
     private void note(AlertRequest query, Silence silence) {
-        entries.change(query.tenant(), new Change(Kind.SILENCE, silence.id(), Json.write(silence)));
+        entries.accept(query.tenant(), List.of(new Change(Kind.SILENCE, silence.id(), Json.write(silence))));
     }
 }

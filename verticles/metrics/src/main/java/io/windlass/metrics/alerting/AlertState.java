@@ -197,6 +197,11 @@ final class AlertState {
         return !isBehind && changes.isEmpty() && snapshot.version() == version;
     }
 
+    /** Whether this board shows exactly these entries. */
+    boolean isAt(Snapshot entries) {
+        return changes.isEmpty() && snapshot.texts().equals(entries.texts());
+    }
+
     /** Takes the values and annotations that {@code before} has only in memory. */
     void keepEvaluations(AlertState before) {
         alerts.replaceAll((key, logged) -> {

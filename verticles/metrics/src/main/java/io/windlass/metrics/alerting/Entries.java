@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
@@ -15,6 +16,9 @@ import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.alertstore.PushGroup;
+import io.windlass.metrics.config.AlertingException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +28,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reads and changes the alert state on the log. Its callers are workers, which may wait. */
@@ -33,6 +39,11 @@ public final class Entries {
 
     private static final int SHORT_AT_ONCE = 100;
 
+    /** The commands of one {@link #flush}, with those that another writer overtakes. */
+    private static final int COMMANDS_MAX = 500;
+
+    private final Duty duty;
+    private final Map<Integer, WorkingCopy> copies = new ConcurrentHashMap<>();
     private final AlertLog log;
     private final SnapshotReader snapshots;
     private final Map<Integer, Lock> locks = new ConcurrentHashMap<>();
@@ -51,6 +62,19 @@ public final class Entries {
             return texts.getOrDefault(kind, Map.of());
         }
 
+        /** The entry that {@code change} names, with the text that it has here. */
+        Change entry(Change change) {
+            return new Change(change.kind(), change.name(), of(change.kind()).getOrDefault(change.name(), ""));
+        }
+
+        Snapshot with(Collection<Change> changes) {
+            return with(new AlertsQuestion.Page(
+                    version,
+                    changes.stream()
+                            .map(one -> new AlertsQuestion.Shown(0, one.kind(), one.name(), one.text()))
+                            .toList()));
+        }
+
         /** A copy with these entries. It shares the maps of the kinds that stay the same. */
         Snapshot with(AlertsQuestion.Page changed) {
             Map<Kind, Map<String, String>> copies = new TreeMap<>();
@@ -66,17 +90,94 @@ public final class Entries {
     /**
      * Entries of this node.
      *
-     * @param node runs a plan in the partition of the alerts
+     * @param node runs a plan in the partition of the alerts; reads its own replica while it acts alone
      * @param context the event loop from which {@code node} is called
      */
-    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context) {
+    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context, Duty duty) {
+        this.duty = duty;
         this.log = new AlertLog(node, context);
         this.snapshots = new SnapshotReader(log);
     }
 
-    /** The newest entries. */
+    public Duty duty() {
+        return duty;
+    }
+
+    /** The tenants that have entries. Only a node with a replica can ask. */
+    public List<Integer> tenants() {
+        List<Integer> found = new ArrayList<>();
+        log.await(partitions ->
+                Plan.ask(Route.lowest(0), (committed, now) -> Lookup.done(found::addAll, committed.tenants())));
+        return found;
+    }
+
+    /** The tenants whose entries this node has read. */
+    List<Integer> knownTenants() {
+        return List.copyOf(copies.keySet());
+    }
+
+    private WorkingCopy copy(int tenant) {
+        return copies.computeIfAbsent(tenant, first -> new WorkingCopy());
+    }
+
+    /** The newest entries, with the changes of this node that are not logged yet. */
     Snapshot load(int tenant) {
-        return snapshots.load(tenant);
+        return copy(tenant).learn(snapshots.load(tenant));
+    }
+
+    /**
+     * Lets {@code work} read and change the state as of the last {@link #load}, one worker at a time.
+     * It must not wait. Its changes hold on this node at once, and {@link #flush} logs them.
+     */
+    <T> T update(int tenant, Function<AlertState, T> work) {
+        return copy(tenant).update(work);
+    }
+
+    /**
+     * Logs the changes of {@link #update}, unless this node acts alone.
+     *
+     * @throws AlertingException if the log refuses; the changes stay for the next call
+     */
+    void flush(int tenant) {
+        try {
+            flush(tenant, change -> true);
+        } catch (AlertingException refused) {
+            // A full log still takes removals, which make room.
+            flush(tenant, change -> change.text().isEmpty());
+            throw refused;
+        }
+    }
+
+    private void flush(int tenant, Predicate<Change> filter) {
+        boolean hasMore = true;
+        for (int i = 0; hasMore && i < COMMANDS_MAX; i++) {
+            hasMore = exclusively(tenant, () -> {
+                if (!copy(tenant).isAhead() || duty.isAlone()) {
+                    return false;
+                }
+                long version = version(tenant);
+                List<Change> some = copy(tenant).offer(filter);
+                change(tenant, Optional.of(version), some);
+                load(tenant);
+                return !some.isEmpty();
+            });
+        }
+    }
+
+    /** Stores alerts or silences of a client: on the log, or in memory while this node acts alone. */
+    void accept(int tenant, List<Change> changes) {
+        if (!duty.isAlone()) {
+            change(tenant, Optional.empty(), changes);
+            return;
+        }
+        Snapshot after = load(tenant).with(changes);
+        for (Change change : changes) {
+            if (change.refusal().isPresent()
+                    || after.of(change.kind()).size() > change.kind().countMax()) {
+                throw AlertingException.invalid("the " + change.kind().word() + " is too long, or there are too many");
+            }
+        }
+        copy(tenant).keep(changes);
     }
 
     /** Reads other rows of the partition. */

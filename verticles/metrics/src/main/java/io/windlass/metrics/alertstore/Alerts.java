@@ -32,6 +32,11 @@ public final class Alerts {
         this.pushed = new PushedGroups(source);
     }
 
+    /** The tenants that have entries. */
+    public List<Integer> tenants() {
+        return index.tenants();
+    }
+
     long version(int tenant) {
         return versions.find(tenant).map(Entry.Version::number).orElse(0L);
     }

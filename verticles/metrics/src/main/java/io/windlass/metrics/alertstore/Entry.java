@@ -58,7 +58,7 @@ public record Entry(
             return code > SCRAPE.code;
         }
 
-        int countMax() {
+        public int countMax() {
             return countMax;
         }
     }

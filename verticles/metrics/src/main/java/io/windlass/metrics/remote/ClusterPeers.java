@@ -34,4 +34,11 @@ public record ClusterPeers(
     public boolean isLeading() {
         return leader.get().filter(node::equals).isPresent();
     }
+
+    /** Whether this node has a replica, and reaches no leader. */
+    public boolean isLeaderless() {
+        return holds(node)
+                && !isLeading()
+                && leader.get().filter(api::isReachable).isEmpty();
+    }
 }

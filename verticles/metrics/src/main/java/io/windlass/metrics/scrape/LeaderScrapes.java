@@ -33,7 +33,7 @@ public final class LeaderScrapes {
     /** Takes the jobs of a tenant as they are now. */
     public void told(int tenant, Map<String, String> jobs) {
         toldAt.put(tenant, System.nanoTime());
-        if (nodes.isLeading()) {
+        if (notes.entries().duty().isActing()) {
             scrapes.follow(tenant, jobs);
         }
     }
@@ -43,7 +43,7 @@ public final class LeaderScrapes {
      * which may have deleted them all.
      */
     private Void follow() {
-        if (!nodes.isLeading()) {
+        if (!notes.entries().duty().isActing()) {
             scrapes.handOver();
         }
         scrapes.discover();

@@ -28,6 +28,11 @@ public final class FakeNode implements Outside {
 
     volatile boolean isLeaderless;
 
+    /** The clock by which a node without a leader begins to act alone. */
+    volatile long millis;
+
+    private final Duty duty = new Duty(() -> !isLeaderless, () -> isLeaderless, () -> millis);
+
     private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
 
     /** A request to a receiver. */
@@ -44,7 +49,7 @@ public final class FakeNode implements Outside {
 
     /** The entries, under the rules of the real feature. */
     public Entries entries(Vertx vertx) {
-        return new Entries(this::run, vertx.getOrCreateContext());
+        return new Entries(this::run, vertx.getOrCreateContext(), duty);
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {

@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
@@ -58,7 +59,10 @@ class SharedRetentionTest {
         Node(String name) {
             stores = new SampleStores(directory.resolve(name), 9, () -> now);
             opened.add(stores);
-            Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
+            Entries entries = new Entries(
+                    SharedRetentionTest.this::run,
+                    vertx.getOrCreateContext(),
+                    new Duty(() -> true, () -> false, () -> 0));
             shared = new SharedRetention(new SharedRetention.Log(entries, () -> true, () -> {}), stores, () -> true);
             ClusterPeers alone =
                     new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
