@@ -105,6 +105,9 @@ metrics:
   forward:
     url: ""         # another store that gets all samples by remote_write; empty: disabled
     token: ""       # the bearer token for that store
+    kind: ""        # victoriametrics, mimir or thanos: how that store gets tenants and histograms; empty: as mimir
+    query: ""       # the URL in front of its /api/v1/query, which makes it the only store; empty: the node keeps samples
+    mebibytes: 4096 # the disk for the samples of one tenant that wait for one store
   queue:
     topic: ""       # a topic of the node's own queue that samples are read from; empty: disabled
   kafka:

@@ -13,7 +13,6 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.Metrics;
 import io.windlass.metrics.NodeAlerts;
 import io.windlass.metrics.remote.ClusterPeers;
-import io.windlass.metrics.remote.RemoteOutputs;
 import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
@@ -83,7 +82,7 @@ public final class NodeMetrics {
                         config.memory().pool(MemoryPart.SERIES),
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom),
-                new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
+                new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),
                 out.retentionLog(entries),
                 config.access().isLegacy());
         Outside calls = out.calls();
@@ -100,7 +99,7 @@ public final class NodeMetrics {
             return http;
         }
         NodeAlerts alerts = parts.get().alerts();
-        return http.with(parts.get().metrics().handlers(http.callers(), http.bodies(), alerts, version))
+        return http.with(parts.get().metrics().handlers(http.callers(), http.bodies(), version))
                 .with(alerts.pushHandlers(http.callers(), http.bodies()))
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }

@@ -40,8 +40,7 @@ final class Layers {
             "metrics.ingest.KafkaSamples",
             "metrics.ingest.QueueSamples",
             "metrics.remote.ClusterPeers",
-            "metrics.remote.RemoteOutputs",
-            "metrics.remote.RemoteWriteTarget",
+            "metrics.forward.ForwardSettings",
             "metrics.tsdb.SampleTopic");
 
     private final String root;

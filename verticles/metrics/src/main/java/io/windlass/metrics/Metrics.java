@@ -8,6 +8,7 @@ import io.vertx.core.WorkerExecutor;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
+import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.api.ApiForwarder;
@@ -15,16 +16,20 @@ import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.MetricsHandlers;
 import io.windlass.metrics.api.QueryApi;
 import io.windlass.metrics.api.ScrapeApi;
+import io.windlass.metrics.api.ScrapeDuty;
 import io.windlass.metrics.api.SharedRetention;
 import io.windlass.metrics.api.StoreApi;
 import io.windlass.metrics.api.Workers;
+import io.windlass.metrics.forward.ForwardSettings;
+import io.windlass.metrics.forward.OutsideStore;
+import io.windlass.metrics.forward.SampleForwarding;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.TopicReader;
 import io.windlass.metrics.promql.limits.QueryRoom;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.remote.ClusterPeers;
-import io.windlass.metrics.remote.RemoteOutputs;
+import io.windlass.metrics.remote.ReplicationWorker;
 import io.windlass.metrics.remote.SampleHolding;
 import io.windlass.metrics.scrape.DnsDiscovery;
 import io.windlass.metrics.scrape.Scrape;
@@ -55,6 +60,9 @@ public final class Metrics {
     /** The queries that take turns, for each processor that they may use. */
     private static final int QUERIES_PER_PROCESSOR = 4;
 
+    /** The queries that wait for an outside store at once. */
+    private static final int OUTSIDE_QUERIES = 32;
+
     private final Vertx vertx;
     private final SampleStores stores;
     private final MetricMetadata metadata;
@@ -68,7 +76,10 @@ public final class Metrics {
     private final ClusterPeers nodes;
     private final SampleHolding holding;
     private final ApiForwarder forwarder;
-    private final RemoteOutputs onward;
+    private final ReplicationWorker copies;
+    private final SampleForwarding forwarding;
+    private final Optional<OutsideStore> outside;
+    private final ScrapeDuty duty;
     private volatile List<TopicReader> readers = List.of();
 
     /**
@@ -81,6 +92,9 @@ public final class Metrics {
      */
     public record Budgets(int seriesMax, MemoryPool series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
 
+    /** The other nodes and the other store, and the way to that store and to the targets of scrapes. */
+    public record Goals(ClusterPeers nodes, ForwardSettings forward, EgressSettings egress) {}
+
     /**
      * Creates the parts without starting them.
      *
@@ -89,12 +103,7 @@ public final class Metrics {
      * @param isLegacy whether the scrape jobs of every tenant count as the owner's
      */
     public Metrics(
-            Vertx vertx,
-            Path directory,
-            Budgets budgets,
-            RemoteOutputs.Goals goals,
-            SharedRetention.Log log,
-            boolean isLegacy) {
+            Vertx vertx, Path directory, Budgets budgets, Goals goals, SharedRetention.Log log, boolean isLegacy) {
         this.vertx = vertx;
         this.nodes = goals.nodes();
         this.holding = new SampleHolding(nodes, directory);
@@ -107,13 +116,16 @@ public final class Metrics {
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
         this.retention = new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
         this.run = new StoreRun(vertx, stores, retention::follow);
-        this.onward = new RemoteOutputs(vertx, goals, holding, stores, clock);
+        this.copies = new ReplicationWorker(vertx, holding, stores, clock);
+        this.forwarding = new SampleForwarding(vertx, goals.forward(), goals.egress(), stores, clock);
+        this.outside = forwarding.outside();
         Context context = vertx.getOrCreateContext();
         Scraper.Surroundings around = new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
         this.scrapes = new Scrapes(
                 around,
                 new ScrapeClient(vertx, context, goals.egress(), isLegacy),
                 new DnsDiscovery(vertx, goals.egress().policy()));
+        this.duty = new ScrapeDuty(vertx, scrapes, log, forwarder, forwarding, outside);
     }
 
     ClusterPeers nodes() {
@@ -128,8 +140,8 @@ public final class Metrics {
         return write;
     }
 
-    Scrapes scrapes() {
-        return scrapes;
+    Optional<OutsideStore> outside() {
+        return outside;
     }
 
     SampleStores stores() {
@@ -161,11 +173,11 @@ public final class Metrics {
 
     /** Registers the meters of the store. */
     public void register(MeterRegistry registry) {
-        new SampleMeters(registry, stores).register(write, onward.forwarding(), holding);
+        new SampleMeters(registry, stores).register(write, forwarding, holding, scrapes);
     }
 
     /** The HTTP endpoints of metrics. */
-    public List<DescribedHandler> handlers(Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
+    public List<DescribedHandler> handlers(Callers callers, MemoryPool bodies, String version) {
         HttpGate gate = new HttpGate(callers);
 
         int processors = Workers.halfOfProcessors();
@@ -174,14 +186,17 @@ public final class Metrics {
                                 "metrics",
                                 gate,
                                 bodies,
-                                new Workers(vertx, "samples-queries", QUERIES_PER_PROCESSOR * processors)),
+                                new Workers(
+                                        vertx,
+                                        "samples-queries",
+                                        outside.isPresent() ? OUTSIDE_QUERIES : QUERIES_PER_PROCESSOR * processors)),
                         new ApiHandler.Shared(
                                 "metrics", gate, bodies, new Workers(vertx, "samples-writes", processors)),
                         new ApiHandler.Shared("metrics", gate, bodies, new Workers(vertx, "samples-requests")),
                         new MetricsHandlers.Parts(
                                 write,
                                 new QueryApi(stores, metadata, queries, clock),
-                                new ScrapeApi(scrapes, alerts.scrapeNotes(), nodes),
+                                new ScrapeApi(duty),
                                 new StoreApi(stores, metadata, retention),
                                 forwarder,
                                 version))
@@ -203,7 +218,9 @@ public final class Metrics {
         Target target = Target.own(labels, OWN_INTERVAL_MILLIS);
         run.start();
         stores.whenAdded((tenant, batch) -> foundGroup(batch));
-        return onward.start()
+        duty.start();
+        forwarding.start().onFailure(problem -> LOG.error("queued samples are not forwarded: {}", "" + problem));
+        return copies.start()
                 .onFailure(problem -> LOG.error("samples are not replicated to other nodes: {}", "" + problem))
                 .onComplete(done -> readers.forEach(reader -> reader.runWhile(holding::isHolder)))
                 .onComplete(done -> scrapes.always(
@@ -222,7 +239,9 @@ public final class Metrics {
     /** Flushes and closes the files. */
     public Future<Void> stop() {
         return Future.join(readers.stream().map(TopicReader::stop).toList())
-                .transform(done -> onward.stop())
+                .transform(done -> duty.stop())
+                .transform(done -> forwarding.stop())
+                .transform(done -> copies.stop())
                 .transform(done -> run.stop())
                 .transform(done -> writer.close());
     }

@@ -13,7 +13,6 @@ import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
-import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.api.AlertHandlers;
 import io.windlass.metrics.api.ApiForwarder;
@@ -21,9 +20,7 @@ import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.Workers;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
-import io.windlass.metrics.scrape.LeaderScrapes;
 import java.util.List;
-import java.util.Map;
 
 /** Connects the rule evaluation and the notifications of a node to its samples. */
 public final class NodeAlerts implements Samples {
@@ -33,7 +30,7 @@ public final class NodeAlerts implements Samples {
     private final Outside outside;
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
-    private final LeaderScrapes led;
+
     private final NodePushes pushes;
 
     /**
@@ -48,7 +45,7 @@ public final class NodeAlerts implements Samples {
         this.forwarder = metrics.forwarder();
         this.outside = outside;
         this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
-        this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
+
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
@@ -61,16 +58,6 @@ public final class NodeAlerts implements Samples {
                 outside.send(call, onResult);
             }
         };
-    }
-
-    /** The jobs that scrape targets, which are noted beside the rules. */
-    ScrapeNotes scrapeNotes() {
-        return new ScrapeNotes(rounds);
-    }
-
-    @Override
-    public void scrape(int tenant, Map<String, String> jobs) {
-        led.told(tenant, jobs);
     }
 
     /** Registers the meters of alerting. */
@@ -86,7 +73,7 @@ public final class NodeAlerts implements Samples {
 
     /** Stops evaluating rules. */
     public Future<Void> stop() {
-        return pushes.stop().transform(done -> led.stop()).transform(done -> rounds.stop());
+        return pushes.stop().transform(done -> rounds.stop());
     }
 
     /** The addresses at which alerts are served. */
@@ -102,7 +89,7 @@ public final class NodeAlerts implements Samples {
 
     @Override
     public SampleSource of(int tenant) {
-        return samples.of(tenant);
+        return metrics.outside().<SampleSource>map(store -> store.of(tenant)).orElseGet(() -> samples.of(tenant));
     }
 
     @Override
@@ -112,7 +99,7 @@ public final class NodeAlerts implements Samples {
 
     @Override
     public boolean isWhole() {
-        return metrics.hasAllSamples();
+        return metrics.outside().isPresent() || metrics.hasAllSamples();
     }
 
     @Override

@@ -3,13 +3,13 @@ package io.windlass.metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.metrics.forward.SampleForwarding;
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.remote.SampleForwarding;
 import io.windlass.metrics.remote.SampleHolding;
+import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** The meters of the store of samples. */
@@ -22,7 +22,10 @@ final class SampleMeters {
         this.stores = stores;
     }
 
-    void register(RemoteWrite write, Optional<SampleForwarding> forwarding, SampleHolding holding) {
+    void register(RemoteWrite write, SampleForwarding forwarding, SampleHolding holding, Scrapes scrapes) {
+        Gauge.builder("windlass.scrape.targets", scrapes, Scrapes::targets)
+                .description("Targets that this node scrapes")
+                .register(registry);
         Gauge.builder("windlass.samples.catching.up", holding, node -> node.isCatchingUp() ? 1 : 0)
                 .description("1 while this node fetches samples that it has missed")
                 .register(registry);
@@ -46,15 +49,14 @@ final class SampleMeters {
         FunctionCounter.builder("windlass.samples.of.refused.series", stores.room(), SampleRoom::refusedSamples)
                 .description("Samples from any source whose series was malformed or beyond a limit")
                 .register(registry);
-        forwarding.ifPresent(this::register);
-    }
-
-    private void register(SampleForwarding forwarding) {
-        FunctionCounter.builder("windlass.samples.forwarded", forwarding, SampleForwarding::sent)
-                .description("Samples sent to metrics.forward.url by remote write")
+        Gauge.builder("windlass.samples.queued.bytes", forwarding, SampleForwarding::queuedBytes)
+                .description("Size of the samples that wait on disk for other stores")
                 .register(registry);
-        FunctionCounter.builder("windlass.samples.unforwarded", forwarding, SampleForwarding::left)
-                .description("Samples for metrics.forward.url that were rejected or dropped")
+        FunctionCounter.builder("windlass.samples.forwarded", forwarding, SampleForwarding::sent)
+                .description("Samples sent to other stores by remote write")
+                .register(registry);
+        FunctionCounter.builder("windlass.samples.unforwarded", forwarding, SampleForwarding::lost)
+                .description("Samples for other stores that were rejected or dropped")
                 .register(registry);
     }
 

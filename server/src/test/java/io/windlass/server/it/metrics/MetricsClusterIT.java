@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,5 +164,26 @@ class MetricsClusterIT {
         cluster.client(3)
                 .put("/v1/scrapes/shop", "{\"targets\":[\"%s\"],\"interval_seconds\":1}".formatted(target.address()))
                 .expect(200);
+    }
+
+    @Test
+    @Tag("release")
+    void aFollowerThatIsLeftAloneScrapes() throws IOException {
+        try (ScrapedTarget target = new ScrapedTarget();
+                Cluster cluster = new Cluster(directory)) {
+            cluster.run("start");
+            cluster.client(1)
+                    .put("/v1/scrapes/shop", "{targets: ['" + target.address() + "'], interval_seconds: 1}")
+                    .expect(200);
+            int leader = cluster.leader(1, METRICS);
+            int last = 1 + leader % 3;
+            MetricsIT.await(cluster.client(last), "visits_total > 1");
+
+            cluster.run("kill", "" + (1 + last % 3));
+            cluster.run("kill", "" + leader);
+
+            MetricsIT.await(
+                    cluster.client(last), "timestamp(visits_total) > 1 + " + System.currentTimeMillis() / 1_000);
+        }
     }
 }

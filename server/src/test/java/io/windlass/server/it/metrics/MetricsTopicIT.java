@@ -38,9 +38,9 @@ class MetricsTopicIT {
             SampleBatch batch = agent.batch();
             batch.series(Labels.of(Labels.METRIC, metric));
             batch.add(System.currentTimeMillis(), value);
-            List<WriteRequest.Part> parts = new ArrayList<>();
+            List<byte[]> parts = new ArrayList<>();
             WriteRequest.write(batch, parts::add);
-            return Snappy.compress(parts.get(0).message());
+            return Snappy.compress(parts.get(0));
         }
     }
 

@@ -145,7 +145,6 @@ public final class AlertRounds {
             takeOvers.put(tenant, TakeOver.of(board, now));
         }
         TakeOver takeOver = takeOvers.get(tenant);
-        samples.scrape(tenant, board.scrapes);
         if (samples.isWhole() || !takeOver.isRecent(now)) {
             board.rules.values().forEach(group -> evaluate(tenant, board, group, now));
         }

@@ -2,7 +2,6 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
-import java.util.Map;
 
 /** The stores of samples of all tenants. */
 public interface Samples {
@@ -17,14 +16,6 @@ public interface Samples {
 
     /** The memory and the processors of queries. */
     QueryRoom queries();
-
-    /**
-     * Scrapes the targets of these jobs and of no others of the tenant. Told about every second as
-     * long as this node leads the alerts.
-     *
-     * @param jobs their texts by their names
-     */
-    void scrape(int tenant, Map<String, String> jobs);
 
     /** Takes the samples of a tenant's recording rules. */
     SampleSink sink(int tenant);

@@ -24,8 +24,8 @@ public final class ScrapeNotes {
 
     private final Entries entries;
 
-    public ScrapeNotes(AlertRounds rounds) {
-        this.entries = rounds.entries();
+    public ScrapeNotes(Entries entries) {
+        this.entries = entries;
     }
 
     /** The texts of a tenant's single jobs by their names, and its {@link #FILE}. */

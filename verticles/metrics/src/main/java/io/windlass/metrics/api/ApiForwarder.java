@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Forwards API requests to the leader, to a node that has the samples, or to all nodes.
@@ -43,7 +45,7 @@ public final class ApiForwarder {
     /** The answer of a node that does not have all samples. */
     private static final ApiAnswer NOT_HERE = ApiAnswer.text(0, "");
 
-    private final ClusterPeers nodes;
+    final ClusterPeers nodes;
     private final SampleHolding holding;
     private final PeerCalls peers;
     private final Workers workers;
@@ -143,6 +145,20 @@ public final class ApiForwarder {
     Consumer<ApiRequest> toOthers(String name, ApiHandler.Call own) {
         calls.put(name, new Served(workers, own));
         return asked -> nodes.others().forEach(node -> ask(node, name, asked, TIMEOUT));
+    }
+
+    /** Collects the successful answers of the other nodes, by their names; none beside a node of format 3. */
+    Function<ApiRequest, Map<String, ApiAnswer>> fromOthers(String name, ApiHandler.Call own) {
+        calls.put(name, new Served(workers, own));
+        return asked -> {
+            Map<String, ApiAnswer> answers = new TreeMap<>();
+            for (String node : peers.lacks(4) ? List.<String>of() : nodes.others()) {
+                ask(node, name, asked, TIMEOUT)
+                        .filter(one -> one.status() == 200)
+                        .ifPresent(one -> answers.put(node, one));
+            }
+            return answers;
+        };
     }
 
     /** A call that each node carries out. */

@@ -9,6 +9,7 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.forward.SampleForwarding;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ public final class MetricsHandlers {
     private final ApiHandler.Shared shared;
     private final ApiForwarder forwarder;
     private final Entries entries;
+    private final ScrapeDuty duty;
+    private final QueryApi queries;
     private final List<DescribedHandler> all = new ArrayList<>();
 
     /**
@@ -55,6 +58,8 @@ public final class MetricsHandlers {
         this.writes = writes;
         this.forwarder = parts.forwarder();
         this.entries = parts.scrape().entries();
+        this.duty = parts.scrape().duty;
+        this.queries = parts.query();
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());
@@ -85,14 +90,14 @@ public final class MetricsHandlers {
                         .may("start", "end", "limit"),
                 query::series);
         ask(path("GET /api/v1/labels", "Lists the label names").may(MATCH, "start", "end", "limit"), query::labelNames);
-        ask(
+        serve(
                 path("GET /api/v1/query_exemplars", "Returns an empty list, since exemplars are not stored"),
                 asked -> ApiEnvelope.success(List.of()));
         ask(
                 path("GET /api/v1/label/{name}/values", "Lists the values of a label")
                         .may(MATCH, "start", "end", "limit"),
                 query::labelValues);
-        ask(path("GET /api/v1/format_query", "Formats a query").needs("query"), QueryApi::format);
+        serve(path("GET /api/v1/format_query", "Formats a query").needs("query"), QueryApi::format);
     }
 
     private void show(Parts parts) {
@@ -102,7 +107,7 @@ public final class MetricsHandlers {
         TargetsApi targets = parts.scrape().targets();
         get(
                 path("GET /api/v1/targets", "Lists the scrape targets").may("state", "scrapePool"),
-                parts.forwarder().byLeader("targets", targets::targets));
+                duty.outside.isPresent() ? targets.ofAll(forwarder) : forwarder.byLeader("targets", targets::targets));
         get(
                 path("GET /api/v1/scrape_pools", "Lists the names of the scrape jobs"),
                 parts.forwarder().byLeader("scrape pools", targets::pools));
@@ -116,7 +121,7 @@ public final class MetricsHandlers {
         get(
                 path("GET /-/ready", "Readiness probe for clients of Prometheus")
                         .answers(OK, TEXT),
-                asked -> forwarder.isReady()
+                asked -> duty.outside.isPresent() || forwarder.isReady()
                         ? ApiAnswer.text(OK, "Windlass is ready.\n")
                         : ApiAnswer.text(UNAVAILABLE, "Windlass is fetching samples.\n"));
     }
@@ -130,12 +135,12 @@ public final class MetricsHandlers {
                         writes,
                         Scope.WRITE,
                         WriteApi.BODY_BYTES,
-                        forwarder.toHolder("write", writes.workers(), new WriteApi(write))));
+                        forwarder.toHolder("write", writes.workers(), withoutLoop(new WriteApi(write)))));
         DescribedPath delete = path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
                 .needs(MATCH)
                 .may("start", "end")
                 .answers(DONE, "");
-        ApiHandler.Call byAll = forwarder.byAll("delete", store::delete);
+        ApiHandler.Call byAll = ofOwnStore(forwarder.byAll("delete", store::delete));
         operate(delete, byAll);
         operate(delete.by("PUT"), byAll);
         DescribedPath clean = path(
@@ -150,11 +155,11 @@ public final class MetricsHandlers {
                 own(held("read retention", own(store::retention))));
         operate(
                 path("PUT " + retention, "Sets the retention of samples").takes(DescribedPath.JSON),
-                own(store.putRetention(forwarder)));
+                own(ofOwnStore(store.putRetention(forwarder))));
         get(
                 path("GET /v1/cardinality", "Lists the metrics and labels with the highest cardinality")
                         .may("limit"),
-                own(held("cardinality", own(store::cardinality))));
+                own(held("cardinality", own(ofOwnStore(store::cardinality)))));
     }
 
     private void otlp(RemoteWrite write) {
@@ -219,9 +224,29 @@ public final class MetricsHandlers {
                 : Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail));
     }
 
-    /** Serves a query by GET, and by POST for those too long for a URL. */
+    private ApiHandler.Call withoutLoop(ApiHandler.Call write) {
+        return asked ->
+                duty.forwarding.isLoop(asked.tenant(), asked.parameters().header(SampleForwarding.ROUTE))
+                        ? ApiAnswer.text(ApiAnswer.BAD_REQUEST, "the node forwards to itself: remove this URL")
+                        : write.answer(asked);
+    }
+
+    private ApiHandler.Call ofOwnStore(ApiHandler.Call call) {
+        return duty.outside.isEmpty()
+                ? call
+                : asked -> {
+                    throw QueryException.badData("the outside store keeps the samples: send this request to it");
+                };
+    }
+
     private void ask(DescribedPath path, ApiHandler.Call own) {
-        ApiHandler.Call call = forwarder.byHolder(path.path(), questions.workers(), own);
+        serve(path, duty.outside.map(store -> queries.passedTo(store, path)).orElse(own));
+    }
+
+    /** Serves a query by GET, and by POST for those too long for a URL. */
+    private void serve(DescribedPath path, ApiHandler.Call own) {
+        ApiHandler.Call held = forwarder.byHolder(path.path(), questions.workers(), own);
+        ApiHandler.Call call = duty.outside.isPresent() ? own : held;
         add(path, new ApiHandler(questions, Scope.READ, 0, call));
         add(path.by("POST"), new ApiHandler(questions, Scope.READ, FORM_BYTES, call));
     }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -60,8 +61,12 @@ final class Parameters {
 
     /** Encodes the parameters as a form body. */
     String encoded() {
+        return encoded(values.keySet());
+    }
+
+    String encoded(Collection<String> names) {
         StringJoiner form = new StringJoiner("&");
-        values.forEach((name, all) -> all.forEach(value -> form.add(encoded(name) + "=" + encoded(value))));
+        names.forEach(name -> all(name).forEach(value -> form.add(encoded(name) + "=" + encoded(value))));
         return form.toString();
     }
 

@@ -1,10 +1,15 @@
 package io.windlass.metrics.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.openapi.DescribedPath;
+import io.windlass.metrics.forward.OutsideStore;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.QueryResult;
 import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.limits.QueryRoom;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
@@ -26,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** The query endpoints of the Prometheus API. Used by workers. */
 public final class QueryApi {
@@ -87,6 +93,28 @@ public final class QueryApi {
         QueryResult all = new QueryResult(found.type(), found.series(), found.text(), warnings, found.infos());
         return ApiEnvelope.result(
                 all.limited(asked.parameters().limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
+    }
+
+    /** Lets the outside store answer. It gets only the known parameters, since others may choose a tenant. */
+    ApiHandler.Call passedTo(OutsideStore store, DescribedPath path) {
+        List<String> known =
+                Stream.concat(path.needed().stream(), path.others().stream()).toList();
+        return asked -> answer(asked, budget -> {
+            path.needed().forEach(asked.parameters()::needed);
+            String label = String.join("", asked.path());
+            if (!label.matches("(\\w[\\w.:-]*)?")) {
+                throw QueryException.badData("invalid label name: escape it as U__name");
+            }
+            OutsideStore.Response response = store.ask(
+                    asked.tenant(),
+                    path.path().replace("{name}", label),
+                    asked.parameters().encoded(known),
+                    budget);
+            Buffer body = response.body();
+            // An answer in pieces keeps its memory until the client has read it.
+            List<Buffer> pieces = List.of(body, Buffer.buffer());
+            return new ApiAnswer(response.status(), MediaTypes.JSON, pieces, () -> {});
+        });
     }
 
     static ApiAnswer format(ApiRequest asked) throws IOException {

@@ -3,12 +3,13 @@ package io.windlass.metrics.api;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.EntityTags;
+import io.windlass.metrics.forward.SampleForwarding;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
 
 /** The parameters of a request as text, which the event loop takes and a worker parses. */
-record RawParameters(String query, String form, String type, String encoding, String tags) {
+record RawParameters(String query, String form, String type, String encoding, String tags, String route) {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     static RawParameters of(HttpServerRequest request, byte[] body) {
@@ -23,11 +24,13 @@ record RawParameters(String query, String form, String type, String encoding, St
                 isForm ? new String(body, StandardCharsets.UTF_8) : "",
                 type,
                 Objects.toString(request.getHeader(HttpHeaders.CONTENT_ENCODING), ""),
-                EntityTags.condition(request).orElse(""));
+                EntityTags.condition(request).orElse(""),
+                Objects.toString(request.getHeader(SampleForwarding.ROUTE), ""));
     }
 
     Parameters parse() {
         return new Parameters(query, form)
+                .withHeader(SampleForwarding.ROUTE, route)
                 .withHeader(Parameters.TYPE, type)
                 .withHeader(Parameters.IF_MATCH, tags)
                 .withHeader(Parameters.ENCODING, encoding);

@@ -1,10 +1,10 @@
 package io.windlass.metrics.api;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.http.handler.MediaTypes;
@@ -18,7 +18,6 @@ import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
-import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
 import io.windlass.metrics.scrape.job.ScrapeJob;
@@ -37,17 +36,12 @@ public final class ScrapeApi {
 
     private final Scrapes scrapes;
     private final ScrapeNotes notes;
-    private final ClusterPeers nodes;
+    final ScrapeDuty duty;
 
-    /**
-     * Answers of one node.
-     *
-     * @param notes where the jobs of all nodes stand
-     */
-    public ScrapeApi(Scrapes scrapes, ScrapeNotes notes, ClusterPeers nodes) {
-        this.scrapes = scrapes;
-        this.notes = notes;
-        this.nodes = nodes;
+    public ScrapeApi(ScrapeDuty duty) {
+        this.scrapes = duty.scrapes;
+        this.notes = duty.notes;
+        this.duty = duty;
     }
 
     Entries entries() {
@@ -74,7 +68,7 @@ public final class ScrapeApi {
         ScrapeJob.checkTargets(List.of(job));
         refuseUploaded(notes.all(asked.tenant()), name);
         notes.put(asked.tenant(), asked.version(), name, job.config().node().toString(), job.isShort());
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return json(single(job));
     }
 
@@ -82,13 +76,6 @@ public final class ScrapeApi {
         if (!texts.containsKey(name) && namesInFile(texts).contains(name)) {
             throw QueryException.badData(
                     "the scrape job " + name + " belongs to the prometheus.yml: upload that again");
-        }
-    }
-
-    /** Begins at once; a node that does not lead leaves it to the one that does. */
-    private void follow(int tenant) {
-        if (nodes.isLeading()) {
-            scrapes.follow(tenant, notes.all(tenant));
         }
     }
 
@@ -121,7 +108,7 @@ public final class ScrapeApi {
             return absent("scrape job " + name);
         }
         notes.remove(asked.tenant(), asked.version(), name);
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return ApiAnswer.DONE;
     }
 
@@ -142,7 +129,7 @@ public final class ScrapeApi {
             }
         }
         notes.putFile(asked.tenant(), asked.version(), config.file().node().toString(), isSet(asked, "dry_run"));
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         ObjectNode answer = summary(config);
         List<String> removed = namesInFile(texts);
         config.jobs().forEach(job -> removed.remove(job.name()));
@@ -170,7 +157,7 @@ public final class ScrapeApi {
             return absent("prometheus.yml");
         }
         notes.putFile(asked.tenant(), asked.version(), "", false);
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return ApiAnswer.DONE;
     }
 
@@ -189,10 +176,11 @@ public final class ScrapeApi {
         Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
                 .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
         config.ifPresent(read -> {
-read.file().hideIgnored();
-for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
-headers.properties().forEach(header -> header.setValue(TextNode.valueOf(Secrets.MASK)));
-}});
+            read.file().hideIgnored();
+            for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
+                headers.properties().forEach(header -> header.setValue(TextNode.valueOf(Secrets.MASK)));
+            }
+        });
         return config;
     }
 

@@ -1,5 +1,8 @@
 package io.windlass.metrics.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.windlass.metrics.promql.syntax.Durations;
 import io.windlass.metrics.scrape.ScrapePool.Status;
 import io.windlass.metrics.scrape.Scraper;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lists the targets in the format of Prometheus. Used by workers. */
@@ -74,6 +78,24 @@ record TargetsApi(Scrapes scrapes) {
                 dropped.stream().flatMap(TargetsApi::dropped).iterator(),
                 counts,
                 errors));
+    }
+
+    /** Lists the targets of this node with the active ones of the others. */
+    ApiHandler.Call ofAll(ApiForwarder nodes) {
+        Function<ApiRequest, Map<String, ApiAnswer>> others = nodes.fromOthers("targets", this::targets);
+        ObjectMapper json = new ObjectMapper();
+        return asked -> {
+            JsonNode all = json.readTree(targets(asked).body().getBytes()).get("data");
+            for (ApiAnswer answer : others.apply(asked).values()) {
+                JsonNode more = json.readTree(answer.body().getBytes()).get("data");
+                for (String list : List.of("activeTargets", "discoveryErrors")) {
+                    // As text, an item takes a fraction of the memory.
+                    more.path(list)
+                            .forEach(item -> all.withArrayProperty(list).addRawValue(new RawValue(item.toString())));
+                }
+            }
+            return ApiEnvelope.success(all);
+        };
     }
 
     private static Stream<DroppedTarget> dropped(Status pool) {

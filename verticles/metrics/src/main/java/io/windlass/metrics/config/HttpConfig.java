@@ -1,6 +1,5 @@
 package io.windlass.metrics.config;
 
-import java.util.stream.Collectors;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.effect.HttpOptions;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the {@code http_config} of Prometheus and Alertmanager. */
 public final class HttpConfig {
@@ -141,17 +141,19 @@ public final class HttpConfig {
     }
 
     private static void checkHeader(Section all, String name) {
-if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-throw all.invalid(name, "this header cannot be set");
-}}
+        if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+            throw all.invalid(name, "this header cannot be set");
+        }
+    }
 
-/** Reads headers that have one text each. */
-public static Map<String, String> plainHeaders(Section all) {
-all.names().forEach(name -> checkHeader(all, name));
-return all.names().stream().collect(Collectors.toMap(name -> name, name -> line(all, name).text()));
-}
+    /** Reads headers that have one text each. */
+    public static Map<String, String> plainHeaders(Section all) {
+        all.names().forEach(name -> checkHeader(all, name));
+        return all.names().stream()
+                .collect(Collectors.toMap(name -> name, name -> line(all, name).text()));
+    }
 
-private static List<Header> headers(Section all) {
+    private static List<Header> headers(Section all) {
         List<Header> headers = new ArrayList<>();
         for (String name : all.names()) {
             checkHeader(all, name);

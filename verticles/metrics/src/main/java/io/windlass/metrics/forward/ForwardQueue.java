@@ -1,20 +1,21 @@
 package io.windlass.metrics.forward;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.kernel.scrub.FileKind;
-import java.util.TreeMap;
-import java.nio.file.Files;
-import java.util.Map;
-import io.windlass.metrics.tsdb.WriteRequest;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.windlass.metrics.tsdb.ProtobufBuffer;
 import io.windlass.metrics.remote.Snappy;
-import java.util.concurrent.atomic.LongAdder;
-import io.windlass.metrics.tsdb.block.RecordFile;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.OutgoingSamples.Lane;
+import io.windlass.metrics.tsdb.ProtobufBuffer;
+import io.windlass.metrics.tsdb.WriteRequest;
+import io.windlass.metrics.tsdb.block.RecordFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
 /**
  * The samples that wait for one store, in numbered files of about one request each. A file is deleted when the store
  * has answered for all of it, so a crash repeats at most one. Thread-safe; its methods block.
@@ -56,7 +57,9 @@ final class ForwardQueue {
     /** The names in a directory, which may be missing, that match a pattern. */
     static List<String> names(Path directory, String pattern) throws IOException {
         try (Stream<Path> all = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            return all.map(path -> path.getFileName().toString()).filter(name -> name.matches(pattern)).toList();
+            return all.map(path -> path.getFileName().toString())
+                    .filter(name -> name.matches(pattern))
+                    .toList();
         }
     }
 
@@ -70,7 +73,10 @@ final class ForwardQueue {
 
     /** Writes a message, so that it outlasts the process. */
     synchronized void add(Lane lane, byte[] message) throws IOException {
-        byte[] record = new ProtobufBuffer().put(lane.ordinal()).put(Snappy.compress(message)).toBytes();
+        byte[] record = new ProtobufBuffer()
+                .put(lane.ordinal())
+                .put(Snappy.compress(message))
+                .toBytes();
         if (record.length > RecordFile.RECORD_BYTES_MAX) {
             List<byte[]> halves = WriteRequest.halves(message);
             lost.add(halves.isEmpty() ? WriteRequest.samples(message) : 0);
@@ -169,12 +175,15 @@ final class ForwardQueue {
         Map<Lane, ProtobufBuffer> lanes = new TreeMap<>();
         if (Files.exists(file)) {
             RecordFile.read(file, (record, place) -> {
-                ProtobufBuffer message = lanes.computeIfAbsent(Lane.values()[record.get()], first -> new ProtobufBuffer());
+                ProtobufBuffer message =
+                        lanes.computeIfAbsent(Lane.values()[record.get()], first -> new ProtobufBuffer());
                 byte[] body = new byte[record.remaining()];
                 record.get(body);
                 message.put(Snappy.decompress(body, Arrival.uncounted()));
             });
         }
-        return lanes.entrySet().stream().map(lane -> new Request(lane.getKey(), lane.getValue().toBytes())).toList();
+        return lanes.entrySet().stream()
+                .map(lane -> new Request(lane.getKey(), lane.getValue().toBytes()))
+                .toList();
     }
 }

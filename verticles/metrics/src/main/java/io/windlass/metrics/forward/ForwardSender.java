@@ -1,28 +1,29 @@
 package io.windlass.metrics.forward;
 
-import java.util.List;
-import io.windlass.metrics.scrape.job.Destination;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import io.windlass.base.retry.Backoff;
+import io.windlass.base.wire.Urls;
+import io.windlass.edge.node.outbound.HttpExchanges;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.metrics.forward.ForwardQueue.Request;
+import io.windlass.metrics.remote.Snappy;
+import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.tsdb.OutgoingSamples.Lane;
+import io.windlass.metrics.tsdb.WriteRequest;
+import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import io.windlass.metrics.tsdb.WriteRequest;
-import io.vertx.core.Promise;
-import org.slf4j.Logger;
-import java.io.IOException;
-import io.windlass.kernel.ports.MemoryPool;
-import io.windlass.edge.node.outbound.HttpExchanges;
-import io.windlass.metrics.remote.Snappy;
-import io.windlass.kernel.effect.HttpCall;
-import io.windlass.base.wire.Urls;
-import io.vertx.core.WorkerExecutor;
-import java.util.ArrayDeque;
-import io.vertx.core.buffer.Buffer;
-import org.slf4j.LoggerFactory;
 import java.util.concurrent.atomic.LongAdder;
-import io.windlass.base.retry.Backoff;
-import io.windlass.metrics.forward.ForwardQueue.Request;
-import io.windlass.metrics.tsdb.OutgoingSamples.Lane;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Sends one queue to its store, one request after the other, so that the samples of a series arrive in order. */
 final class ForwardSender {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardSender.class);
@@ -80,16 +81,19 @@ final class ForwardSender {
     }
 
     private void step(Promise<Void> done) {
-        shared.workers.executeBlocking(this::send, false).compose(goesOn -> goesOn).onComplete(result -> {
-            if (result.succeeded() && result.result()) {
-                step(done);
-                return;
-            }
-            if (result.failed()) {
-                retryLater(result.cause().getMessage(), 0);
-            }
-            done.complete();
-        });
+        shared.workers
+                .executeBlocking(this::send, false)
+                .compose(goesOn -> goesOn)
+                .onComplete(result -> {
+                    if (result.succeeded() && result.result()) {
+                        step(done);
+                        return;
+                    }
+                    if (result.failed()) {
+                        retryLater(result.cause().getMessage(), 0);
+                    }
+                    done.complete();
+                });
     }
 
     /** Sends one request; the result says whether the next follows at once. */
@@ -99,7 +103,9 @@ final class ForwardSender {
                 return Future.succeededFuture(false);
             }
             pending.addAll(queue.oldest());
-            heldBytes = pending.stream().mapToLong(request -> request.message().length).sum();
+            heldBytes = pending.stream()
+                    .mapToLong(request -> request.message().length)
+                    .sum();
             memory.acquire(heldBytes);
         }
         if (pending.isEmpty()) {
@@ -112,7 +118,8 @@ final class ForwardSender {
         headers.put(SampleForwarding.ROUTE, route());
         HttpCall call = new HttpCall("POST", to.url(), headers, "", rights, to.http());
         Buffer body = Buffer.buffer(Snappy.compress(pending.element().message()));
-        return shared.http.send(call, body, to.timeoutMillis(), StoreAnswer::read, Promise.<StoreAnswer>promise())
+        return shared.http
+                .send(call, body, to.timeoutMillis(), StoreAnswer::read, Promise.<StoreAnswer>promise())
                 .compose(answer -> shared.workers.executeBlocking(() -> answered(answer), false));
     }
 

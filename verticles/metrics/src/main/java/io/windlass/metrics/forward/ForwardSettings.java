@@ -1,12 +1,15 @@
 package io.windlass.metrics.forward;
 
-import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.HttpCall;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
+import io.windlass.kernel.effect.HttpOptions;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.scrape.job.Destination;
 import io.windlass.metrics.tsdb.OutgoingSamples.HistogramForm;
+import io.windlass.metrics.tsdb.WireException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * The store that gets the samples of all tenants. Its URLs may have {@link #TENANT}.
  *
@@ -25,6 +28,9 @@ public record ForwardSettings(String url, String token, String queryUrl, String 
     static final String NAME = "settings";
     static final String TENANT_LABEL = "windlass_tenant";
 
+    /** VictoriaMetrics cuts off the labels beyond 30, and with them the tenant. The node adds up to two. */
+    private static final int LABELS_MAX = 28;
+
     /** Whether that store replaces the node's own. */
     public boolean isOutside() {
         return !queryUrl.isEmpty();
@@ -39,18 +45,29 @@ public record ForwardSettings(String url, String token, String queryUrl, String 
         return tenant == 0 ? "" : Integer.toUnsignedString(tenant);
     }
 
+    private static Labels labeled(Labels labels, String tenant) {
+        if (!tenant.isEmpty() && labels.size() > LABELS_MAX) {
+            throw new WireException("the series has too many labels");
+        }
+        return labels.get(TENANT_LABEL).equals(tenant) ? labels : labels.with(TENANT_LABEL, tenant);
+    }
+
     Destination destination(int tenant) {
-        String own = label(tenant);
-        boolean isLabeled = labelsTenants();
-        return new Destination(NAME, url.replace(TENANT, Integer.toUnsignedString(tenant)), headers(tenant), HttpOptions.PLAIN,
+
+        return new Destination(
+                NAME,
+                url.replace(TENANT, Integer.toUnsignedString(tenant)),
+                headers(tenant),
+                HttpOptions.PLAIN,
                 Destination.TIMEOUT_MILLIS,
-                labels -> isLabeled && !labels.get(TENANT_LABEL).equals(own) ? labels.with(TENANT_LABEL, own) : labels,
+                labelsTenants() ? labels -> labeled(labels, label(tenant)) : labels -> labels,
                 kind.equals(VICTORIA) ? HistogramForm.VMRANGE : HistogramForm.NATIVE);
     }
 
     /** A query that sees only the series of {@code tenant}, and fails if a part of the store is down. */
     HttpCall query(int tenant, String path, String form) {
-        String address = queryUrl.replace(TENANT, Integer.toUnsignedString(tenant)) + path
+        String address = queryUrl.replace(TENANT, Integer.toUnsignedString(tenant))
+                + path
                 + (kind.equals(VICTORIA) ? "?deny_partial_response=1" : "?partial_response=false")
                 + (labelsTenants() ? "&extra_label=" + TENANT_LABEL + "%3D" + label(tenant) : "");
         Map<String, String> headers = headers(tenant);

@@ -1,22 +1,23 @@
 package io.windlass.metrics.forward;
 
-import java.net.URLEncoder;
-import io.windlass.metrics.promql.QuerySource;
-import io.windlass.metrics.promql.QueryResult;
-import io.windlass.edge.node.outbound.ResponseBody;
-import java.util.Map;
-import io.windlass.metrics.promql.limits.SampleBudget;
-import io.windlass.metrics.promql.limits.QueryException;
 import io.vertx.core.Promise;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import io.windlass.edge.node.outbound.HttpExchanges;
-import java.nio.charset.StandardCharsets;
-import io.windlass.kernel.effect.HttpCall;
 import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.node.outbound.HttpExchanges;
+import io.windlass.edge.node.outbound.ResponseBody;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.QuerySource;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Numbers;
-import java.util.function.IntConsumer;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
+
 /** Asks the store that replaces the node's own, by the API of Prometheus. Used by workers, which wait. */
 public final class OutsideStore {
     private static final long TIMEOUT_MILLIS = 120_000;
@@ -49,7 +50,10 @@ public final class OutsideStore {
     /** Notes that a node has old samples of a tenant in its queue. */
     public void noteBacklog(int tenant) {
         long now = System.currentTimeMillis();
-        backlogs.merge(tenant, new Backlog(now, now + SETTLE_MILLIS), (old, next) -> old.toMillis < now ? next : new Backlog(old.fromMillis, next.toMillis));
+        backlogs.merge(
+                tenant,
+                new Backlog(now, now + SETTLE_MILLIS),
+                (old, next) -> old.toMillis < now ? next : new Backlog(old.fromMillis, next.toMillis));
     }
 
     /** Returns a result, or the store's refusal of the query; throws a {@link QueryException} if the store fails. */
@@ -65,8 +69,13 @@ public final class OutsideStore {
                 }
             }
         };
-        http.send(call, Buffer.buffer(call.body()), TIMEOUT_MILLIS,
-                head -> ResponseBody.readAny(head, BYTES_MAX, memory).map(body -> new Response(head.statusCode(), body)), result)
+        http.send(
+                        call,
+                        Buffer.buffer(call.body()),
+                        TIMEOUT_MILLIS,
+                        head -> ResponseBody.readAny(head, BYTES_MAX, memory)
+                                .map(body -> new Response(head.statusCode(), body)),
+                        result)
                 .onComplete(end -> done.countDown());
         try {
             budget.await(done);
@@ -82,7 +91,8 @@ public final class OutsideStore {
         Response response = result.future().result();
         if (failure != null || !Set.of(200, 400, 422).contains(response.status)) {
             failedAt = System.currentTimeMillis();
-            throw QueryException.timeout("the outside store fails: " + (failure == null ? "status " + response.status : failure.getMessage()));
+            throw QueryException.timeout("the outside store fails: "
+                    + (failure == null ? "status " + response.status : failure.getMessage()));
         }
         return response;
     }
@@ -109,7 +119,8 @@ public final class OutsideStore {
 
     /** Fails for a while after an outage, since samples that are still queued would resolve alerts. */
     private QueryResult evaluate(int tenant, String path, String query, String times, SampleBudget budget) {
-        Response response = ask(tenant, path, "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + times, budget);
+        Response response =
+                ask(tenant, path, "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + times, budget);
         Backlog backlog = backlogs.getOrDefault(tenant, new Backlog(0, 0));
         long heldUntil = Math.min(backlog.toMillis, Math.max(backlog.fromMillis, failedAt) + HOLD_MILLIS_MAX);
         if (System.currentTimeMillis() < heldUntil) {

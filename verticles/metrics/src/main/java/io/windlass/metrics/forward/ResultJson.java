@@ -1,23 +1,24 @@
 package io.windlass.metrics.forward;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Locale;
-import io.windlass.metrics.promql.series.Series;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.metrics.promql.QueryResult;
-import io.windlass.metrics.promql.series.BucketCounts;
-import java.util.TreeMap;
-import java.util.Map;
-import io.windlass.metrics.promql.limits.SampleBudget;
-import io.windlass.metrics.promql.limits.QueryException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.ArrayList;
-import io.windlass.metrics.promql.series.Labels;
-import java.io.IOException;
+import io.windlass.metrics.promql.QueryResult;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.BucketCounts;
 import io.windlass.metrics.promql.series.Histogram;
-import java.util.stream.IntStream;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+
 /** Reads the result of a query from the JSON of Prometheus. */
 final class ResultJson {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +35,8 @@ final class ResultJson {
             if (all.has("error")) {
                 throw QueryException.execution(all.get("error").asText());
             }
-            QueryResult.Type type = QueryResult.Type.valueOf(all.at("/data/resultType").asText().toUpperCase(Locale.ROOT));
+            QueryResult.Type type =
+                    QueryResult.Type.valueOf(all.at("/data/resultType").asText().toUpperCase(Locale.ROOT));
             JsonNode result = all.at("/data/result");
             List<Series> series = new ArrayList<>();
             if (type == QueryResult.Type.SCALAR) {
@@ -50,14 +52,18 @@ final class ResultJson {
 
     private static Series series(JsonNode one) {
         Map<String, String> labels = new TreeMap<>();
-        one.path("metric").properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        one.path("metric")
+                .properties()
+                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
         labels.remove(ForwardSettings.TENANT_LABEL);
         Map<Long, Double> samples = new TreeMap<>();
         List<Histogram> histograms = new ArrayList<>();
         for (String name : List.of("value", "histogram")) {
             for (JsonNode point : one.has(name) ? List.of(one.get(name)) : one.path(name + "s")) {
                 JsonNode value = point.path(1);
-                samples.put(Math.round(point.path(0).asDouble() * 1e3), value.isObject() ? Series.mark(histograms.size()) : number(value));
+                samples.put(
+                        Math.round(point.path(0).asDouble() * 1e3),
+                        value.isObject() ? Series.mark(histograms.size()) : number(value));
                 if (value.isObject()) {
                     histograms.add(histogram(value));
                 }
@@ -74,8 +80,11 @@ final class ResultJson {
 
     /** The JSON has only bounds: they give the schema if all are neighbouring powers of one base. */
     private static Histogram histogram(JsonNode json) {
-        return IntStream.iterate(8, schema -> schema >= -4, schema -> schema - 1).mapToObj(schema -> exponential(json, schema)).flatMap(Optional::stream)
-                .findFirst().orElseGet(() -> custom(json));
+        return IntStream.iterate(8, schema -> schema >= -4, schema -> schema - 1)
+                .mapToObj(schema -> exponential(json, schema))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> custom(json));
     }
 
     private static Optional<Histogram> exponential(JsonNode json, int schema) {
@@ -99,8 +108,14 @@ final class ResultJson {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Histogram(new Histogram.Shape(schema, threshold, List.of()), number(json.path("count")), number(json.path("sum")),
-                zeros, BucketCounts.of(positive), BucketCounts.of(negative), false));
+        return Optional.of(new Histogram(
+                new Histogram.Shape(schema, threshold, List.of()),
+                number(json.path("count")),
+                number(json.path("sum")),
+                zeros,
+                BucketCounts.of(positive),
+                BucketCounts.of(negative),
+                false));
     }
 
     private static Histogram custom(JsonNode json) {
@@ -112,7 +127,13 @@ final class ResultJson {
             bounds.add(number(bucket.path(2)));
         }
         List<Double> finite = bounds.stream().filter(Double::isFinite).toList();
-        return new Histogram(new Histogram.Shape(Histogram.Shape.CUSTOM, 0, finite), number(json.path("count")), number(json.path("sum")),
-                0, BucketCounts.of(counts), BucketCounts.NONE, false);
+        return new Histogram(
+                new Histogram.Shape(Histogram.Shape.CUSTOM, 0, finite),
+                number(json.path("count")),
+                number(json.path("sum")),
+                0,
+                BucketCounts.of(counts),
+                BucketCounts.NONE,
+                false);
     }
 }

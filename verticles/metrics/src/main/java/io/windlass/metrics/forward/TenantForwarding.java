@@ -1,26 +1,28 @@
 package io.windlass.metrics.forward;
 
-import io.windlass.metrics.config.Yaml;
-import java.util.List;
-import io.windlass.metrics.tsdb.Arrival;
-import java.util.Collection;
-import io.windlass.metrics.scrape.job.Destination;
-import java.nio.file.Files;
-import java.util.Map;
-import io.windlass.metrics.tsdb.WriteRequest;
-import io.windlass.metrics.tsdb.SampleBatch;
-import io.windlass.metrics.config.Section;
-import org.slf4j.Logger;
-import java.nio.file.Path;
-import io.windlass.metrics.tsdb.NoRoomException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.io.IOException;
-import io.windlass.kernel.ports.MemoryPool;
-import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.kernel.effect.HttpCall;
-import org.slf4j.LoggerFactory;
-import java.nio.file.StandardCopyOption;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.config.Yaml;
+import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.tsdb.NoRoomException;
+import io.windlass.metrics.tsdb.OutgoingSamples;
 import io.windlass.metrics.tsdb.OutgoingSamples.Lane;
+import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.SampleRoom;
+import io.windlass.metrics.tsdb.WriteRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The queues of one tenant: for the store of the settings, and for those of its file. Any thread but event loops. */
 final class TenantForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(TenantForwarding.class);
@@ -102,9 +104,11 @@ final class TenantForwarding {
             Destination to = sender.to;
             boolean isOnlyCopy = node.settings.isOutside() && to.name().equals(ForwardSettings.NAME);
             if (isOnlyCopy && (isFull(sender.queue) || (sender.isBehind() && !node.room.hasDiskRoom()))) {
-                throw NoRoomException.disk("the queue for the outside store is full: mend that store, or raise metrics.forward.mebibytes");
+                throw NoRoomException.disk(
+                        "the queue for the outside store is full: mend that store, or raise metrics.forward.mebibytes");
             }
-            OutgoingSamples out = new OutgoingSamples(to.relabeling(), to.histograms(), (lane, message) -> add(sender.queue, lane, message, isOnlyCopy));
+            OutgoingSamples out = new OutgoingSamples(
+                    to.relabeling(), to.histograms(), (lane, message) -> add(sender.queue, lane, message, isOnlyCopy));
             node.shared.lost().add(out.write(batch, nowMillis));
         }
     }

@@ -53,7 +53,10 @@ public final class Engine {
      *
      * @throws QueryException if the query cannot be read or has no result
      */
-    public QueryResult instant(String query, long atMillis, SampleBudget budget) { if (source instanceof QuerySource outside) { return outside.instant(query, atMillis, budget); }
+    public QueryResult instant(String query, long atMillis, SampleBudget budget) {
+        if (source instanceof QuerySource outside) {
+            return outside.instant(query, atMillis, budget);
+        }
         Expression expression = parse(query, Scope.INSTANT, budget);
         Grid grid = new Grid(atMillis, 0, 1);
         Remarks remarks = new Remarks(query);
@@ -86,8 +89,10 @@ public final class Engine {
             throw QueryException.badData("exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
                     + " the query resolution (?step=XX)");
         }
-        if (source instanceof QuerySource outside) { return outside.range(query, fromMillis, toMillis, stepMillis, budget); }
-Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
+        if (source instanceof QuerySource outside) {
+            return outside.range(query, fromMillis, toMillis, stepMillis, budget);
+        }
+        Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
         Expression expression = parse(query, scope, budget);
         if (expression.type() != Expression.Type.VECTOR && expression.type() != Expression.Type.SCALAR) {
             throw QueryException.badData("invalid expression type "

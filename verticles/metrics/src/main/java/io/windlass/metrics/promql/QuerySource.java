@@ -1,11 +1,12 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.List;
-import io.windlass.metrics.promql.series.Series;
 import java.util.function.Consumer;
-import io.windlass.metrics.promql.limits.SampleBudget;
 import java.util.stream.Collectors;
+
 /** A store that evaluates queries itself, so that only their results travel. */
 public interface QuerySource extends SampleSource {
     /** See {@link Engine#instant}. */
@@ -15,8 +16,11 @@ public interface QuerySource extends SampleSource {
     QueryResult range(String query, long fromMillis, long toMillis, long stepMillis, SampleBudget budget);
 
     @Override
-    default void read(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader) {
+    default void read(
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader) {
         String selector = matchers.stream().map(Matcher::toString).collect(Collectors.joining(",", "{", "}"));
-        instant(selector + "[" + (toMillis - fromMillis + 1) + "ms]", toMillis, budget).series().forEach(reader);
+        instant(selector + "[" + (toMillis - fromMillis + 1) + "ms]", toMillis, budget)
+                .series()
+                .forEach(reader);
     }
 }

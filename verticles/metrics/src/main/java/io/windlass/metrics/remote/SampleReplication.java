@@ -98,7 +98,9 @@ public final class SampleReplication {
 
     /** Begins to send what is added here. */
     void begin() throws IOException {
-        if (stores.room().keepsSamples()) { stores.whenAdded(this::added); }
+        if (stores.room().keepsSamples()) {
+            stores.whenAdded(this::added);
+        }
         holding.follow(this);
     }
 
@@ -130,7 +132,7 @@ public final class SampleReplication {
             return;
         }
         WriteRequest.write(batch, part -> {
-            byte[] samples = Snappy.compress(part.message());
+            byte[] samples = Snappy.compress(part);
             send(new Sink(Integer.BYTES + samples.length)
                     .u32(tenant)
                     .raw(samples)

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ public final class ScrapePool {
     private Selection selection = new Selection();
     private String shortage = "";
     private long alignedNanos;
+    private TargetShare share = TargetShare.ALL;
     private volatile String refusal = "";
     private volatile Status status;
 
@@ -47,7 +49,12 @@ public final class ScrapePool {
      *
      * @param places one for each target that the node may still scrape
      */
-    record Shared(Scraper.Surroundings around, ScrapeClient client, Discovery discovery, Semaphore places) {}
+    record Shared(
+            Scraper.Surroundings around,
+            ScrapeClient client,
+            Discovery discovery,
+            Semaphore places,
+            Supplier<TargetShare> share) {}
 
     /**
      * The targets of a job.
@@ -106,6 +113,7 @@ public final class ScrapePool {
         scrapers.values().forEach(scraper -> scraper.stop(isHandedOver));
         shared.places().release(scrapers.size());
         scrapers.clear();
+        selection = new Selection();
         shortage = "";
         memory.close();
     }
@@ -115,6 +123,10 @@ public final class ScrapePool {
         long now = System.nanoTime();
         if (!shortage.isEmpty() && now - alignedNanos > RETRY_NANOS) {
             align();
+        }
+        if (!share.equals(shared.share().get())) {
+            scrape(selection.kept);
+            publish();
         }
         watches.forEach((source, watch) -> {
             if (!watch.isReading && now - watch.dueNanos >= 0) {
@@ -215,10 +227,13 @@ public final class ScrapePool {
         }
     }
 
-    private void scrape(Map<Identity, Target> wanted) {
+    private void scrape(Map<Identity, Target> all) {
+        share = shared.share().get();
+        Map<Identity, Target> wanted = new LinkedHashMap<>(all);
+        wanted.keySet().removeIf(identity -> !share.has(identity.labels));
         for (Identity known : List.copyOf(scrapers.keySet())) {
             if (!wanted.containsKey(known)) {
-                scrapers.remove(known).stop(false);
+                scrapers.remove(known).stop(all.containsKey(known));
                 shared.places().release();
             }
         }

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 
 /**
- * The targets that this node scrapes: itself, and those of all jobs as long as it leads. Any thread
+ * The targets that this node scrapes: itself, and its share of those of all jobs. Any thread
  * but event loops.
  */
 public final class Scrapes {
@@ -23,11 +23,12 @@ public final class Scrapes {
     private final ScrapePool.Shared shared;
     private final Map<Integer, TenantJobs> tenants = new ConcurrentHashMap<>();
     private final List<Scraper> own = new CopyOnWriteArrayList<>();
+    private volatile TargetShare share = TargetShare.ALL;
 
     /** Starts without targets. */
     public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns) {
         Discovery discovery = new Discovery(around, client, dns);
-        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX));
+        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX), () -> share);
     }
 
     /** Whether {@code tenant} may name the files of this host that {@code job} has. */
@@ -53,21 +54,24 @@ public final class Scrapes {
         tenants.computeIfAbsent(tenant, first -> new TenantJobs(tenant, shared)).follow(wanted, false);
     }
 
-    /** The tenants whose jobs this node scrapes. */
-    List<Integer> tenants() {
-        return tenants.keySet().stream()
-                .filter(tenant -> !tenants.get(tenant).isEmpty())
-                .toList();
+    /** Leaves the other targets to other nodes, from the next {@link #discover} on. */
+    public void share(TargetShare next) {
+        share = next;
     }
 
     /** Another node goes on with all jobs: their series have not ended. */
-    void handOver() {
+    public void handOver() {
         tenants.values().forEach(jobs -> jobs.follow(Map.of(), true));
     }
 
     /** Reads the sources of targets that are due. */
-    void discover() {
+    public void discover() {
         tenants.values().forEach(TenantJobs::discover);
+    }
+
+    /** The number of targets of jobs that this node scrapes. */
+    public int targets() {
+        return TARGETS_MAX - shared.places().availablePermits();
     }
 
     /** The targets of a tenant, job by job. */

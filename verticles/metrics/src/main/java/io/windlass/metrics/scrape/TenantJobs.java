@@ -102,10 +102,6 @@ final class TenantJobs {
         return name.equals(ScrapeNotes.FILE) ? "prometheus.yml" : name;
     }
 
-    synchronized boolean isEmpty() {
-        return texts.isEmpty();
-    }
-
     void discover() {
         pools.values().forEach(ScrapePool::discover);
     }

@@ -157,36 +157,41 @@ final class HistogramWire {
         }
     }
 
-/** Encodes a histogram, with its counts as f64. */
-static byte[] write(long time, Histogram histogram) {
-ProtobufBuffer out = new ProtobufBuffer();
-Histogram.Shape shape = histogram.shape();
-out.put(0x11).fixed(histogram.count()).put(0x19).fixed(histogram.sum());
-out.put(0x20).varint(zigzag(shape.schema()));
-out.put(0x29).fixed(shape.threshold()).put(0x39).fixed(histogram.zeros());
-write(out, 0x42, 0x52, histogram.negative());
-write(out, 0x5A, 0x6A, histogram.positive());
-out.put(0x70).varint(histogram.isGauge() ? GAUGE : 0).put(0x78).varint(time);
-out.varint(0x82).varint((long) Double.BYTES * shape.bounds().size());
-shape.bounds().forEach(out::fixed);
-return out.toBytes();
-}
+    /** Encodes a histogram, with its counts as f64. */
+    static byte[] write(long time, Histogram histogram) {
+        ProtobufBuffer out = new ProtobufBuffer();
+        Histogram.Shape shape = histogram.shape();
+        out.put(0x11).fixed(histogram.count()).put(0x19).fixed(histogram.sum());
+        out.put(0x20).varint(zigzag(shape.schema()));
+        out.put(0x29).fixed(shape.threshold()).put(0x39).fixed(histogram.zeros());
+        write(out, 0x42, 0x52, histogram.negative());
+        write(out, 0x5A, 0x6A, histogram.positive());
+        out.put(0x70).varint(histogram.isGauge() ? GAUGE : 0).put(0x78).varint(time);
+        out.varint(0x82).varint((long) Double.BYTES * shape.bounds().size());
+        shape.bounds().forEach(out::fixed);
+        return out.toBytes();
+    }
 
-private static void write(ProtobufBuffer out, int spanTag, int countsTag, BucketCounts buckets) {
-ProtobufBuffer counts = new ProtobufBuffer();
-int first = 0;
-for (int i = 0; i < buckets.size(); i++) {
-counts.fixed(buckets.count(i));
-if (i + 1 == buckets.size() || buckets.index(i + 1) > buckets.index(i) + 1) {
-int gap = buckets.index(first) - (first == 0 ? 0 : buckets.index(first - 1) + 1);
-int span = out.begin(spanTag);
-out.put(0x08).varint(zigzag(gap)).put(0x10).varint(i + 1L - first).end(span);
-first = i + 1;
-}}
-out.field(countsTag, counts.toBytes());
-}
+    private static void write(ProtobufBuffer out, int spanTag, int countsTag, BucketCounts buckets) {
+        ProtobufBuffer counts = new ProtobufBuffer();
+        int first = 0;
+        for (int i = 0; i < buckets.size(); i++) {
+            counts.fixed(buckets.count(i));
+            if (i + 1 == buckets.size() || buckets.index(i + 1) > buckets.index(i) + 1) {
+                int gap = buckets.index(first) - (first == 0 ? 0 : buckets.index(first - 1) + 1);
+                int span = out.begin(spanTag);
+                out.put(0x08)
+                        .varint(zigzag(gap))
+                        .put(0x10)
+                        .varint(i + 1L - first)
+                        .end(span);
+                first = i + 1;
+            }
+        }
+        out.field(countsTag, counts.toBytes());
+    }
 
-private static long zigzag(long value) {
-return (value << 1) ^ (value >> 63);
-}
+    private static long zigzag(long value) {
+        return (value << 1) ^ (value >> 63);
+    }
 }

@@ -1,17 +1,18 @@
 package io.windlass.metrics.tsdb;
 
-import java.util.List;
-import io.windlass.metrics.promql.series.Series;
-import java.util.Map;
 import io.windlass.metrics.promql.limits.QueryException;
-import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Histogram;
-import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 import io.windlass.metrics.promql.series.HistogramBucket;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
 /**
  * Encodes a batch for another store. Prometheus undoes a whole request for one sample that it refuses, so those that
  * it may refuse travel in lanes of their own. Not thread-safe.
@@ -91,7 +92,8 @@ public final class OutgoingSamples {
     private void number(Lane lane, StoredSeries series, long time, double value) {
         Labels labels = relabeling.apply(series.labels);
         if (labels.size() > 0) {
-            begin(lane, labels.equals(series.labels) ? series.key : SeriesKey.of(labels)).sample(time, value);
+            begin(lane, labels.equals(series.labels) ? series.key : SeriesKey.of(labels))
+                    .sample(time, value);
         }
     }
 

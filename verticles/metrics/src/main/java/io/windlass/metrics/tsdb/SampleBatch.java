@@ -29,7 +29,7 @@ public final class SampleBatch {
     private int size;
     private Optional<StoredSeries> current = Optional.empty();
     private int refused;
-private long passingBytes;
+    private long passingBytes;
 
     SampleBatch(SampleStore store, Arrival arrival, boolean isOwn) {
         this.store = store;
@@ -85,19 +85,21 @@ private long passingBytes;
     }
 
     /** A series that lives only as long as this batch. */
-private StoredSeries passing(Labels labels) {
-SeriesKey key = SeriesKey.of(labels);
-key.checkLength();
-long bytes = SeriesIndex.bytesOf(key, labels);
-arrival.take(bytes);
-passingBytes += bytes;
-StoredSeries made = new StoredSeries(0, key, labels);
-made.isGone = true;
-return made;
-}
+    private StoredSeries passing(Labels labels) {
+        SeriesKey key = SeriesKey.of(labels);
+        key.checkLength();
+        long bytes = SeriesIndex.bytesOf(key, labels);
+        arrival.take(bytes);
+        passingBytes += bytes;
+        StoredSeries made = new StoredSeries(0, key, labels);
+        made.isGone = true;
+        return made;
+    }
 
-private Optional<StoredSeries> make(Labels labels) {
-if (!store.room.keepsSamples()) { return Optional.of(passing(labels)); }
+    private Optional<StoredSeries> make(Labels labels) {
+        if (!store.room.keepsSamples()) {
+            return Optional.of(passing(labels));
+        }
         Optional<StoredSeries> made = store.make(labels, isOwn);
         if (made.isPresent() || hasRetired) {
             return made;
@@ -186,7 +188,9 @@ if (!store.room.keepsSamples()) { return Optional.of(passing(labels)); }
     }
 
     /** Empties a batch that the store has taken; the current series stays. */
-    void reset() { arrival.release(passingBytes); passingBytes = 0;
+    void reset() {
+        arrival.release(passingBytes);
+        passingBytes = 0;
         size = 0;
         refused = 0;
         hasRetired = false;

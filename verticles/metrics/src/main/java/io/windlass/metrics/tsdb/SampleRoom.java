@@ -42,7 +42,7 @@ public final class SampleRoom {
     private final BooleanSupplier hasDiskRoom;
     private final Set<StoreHead> stores = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean wasShort = new AtomicBoolean();
-private volatile boolean keepsSamples = true;
+    private volatile boolean keepsSamples = true;
 
     /**
      * Divides the memory.
@@ -69,11 +69,15 @@ private volatile boolean keepsSamples = true;
     }
 
     /** Lets the stores pass new samples to their listeners, and keep neither them nor their series. */
-public void keepNoSamples() { keepsSamples = false; }
+    public void keepNoSamples() {
+        keepsSamples = false;
+    }
 
-public boolean keepsSamples() { return keepsSamples; }
+    public boolean keepsSamples() {
+        return keepsSamples;
+    }
 
-/** The memory for samples on their way to another store. */
+    /** The memory for samples on their way to another store. */
     public MemoryPool forwarding() {
         return forwarding;
     }

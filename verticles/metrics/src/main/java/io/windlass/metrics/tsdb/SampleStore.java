@@ -152,8 +152,11 @@ public final class SampleStore implements SampleSource, Closeable {
      *
      * @throws NoRoomException if the disk or the memory takes no more; some may have been added
      */
-    public SampleBatch.Outcome add(SampleBatch batch) { try {
-if (!room.keepsSamples()) { return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused()); }
+    public SampleBatch.Outcome add(SampleBatch batch) {
+        try {
+            if (!room.keepsSamples()) {
+                return new SampleBatch.Outcome(batch.size(), 0, 0, batch.refused());
+            }
             long now = clock.getAsLong();
             return append(batch, now - retention().millis(), now + FUTURE_MILLIS);
         } finally {

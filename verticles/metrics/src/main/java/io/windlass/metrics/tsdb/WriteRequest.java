@@ -4,10 +4,8 @@ import io.windlass.metrics.tsdb.SampleBatch.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 
 /**
  * The message of remote_write 1.0, in which samples go from one program to another.
@@ -163,35 +161,40 @@ public final class WriteRequest {
     }
 
     /** Encodes the samples of a batch as messages of a few megabytes at most, one at a time. */
-public static void write(SampleBatch batch, Consumer<byte[]> messages) {
-WriteRequestBuilder writer = new WriteRequestBuilder();
-for (int i = 0; i < batch.size(); i++) {
-writer.series(batch.series(i).key);
-writer.sample(batch.time(i), batch.value(i));
-if (writer.length() > MESSAGE_BYTES || i == batch.size() - 1) {
-messages.accept(writer.finish());
-}}}
+    public static void write(SampleBatch batch, Consumer<byte[]> messages) {
+        WriteRequestBuilder writer = new WriteRequestBuilder();
+        for (int i = 0; i < batch.size(); i++) {
+            writer.series(batch.series(i).key);
+            writer.sample(batch.time(i), batch.value(i));
+            if (writer.length() > MESSAGE_BYTES || i == batch.size() - 1) {
+                messages.accept(writer.finish());
+            }
+        }
+    }
 
-/** Splits a message of this node between its series; none if it has only one. */
-public static List<byte[]> halves(byte[] message) {
-List<Integer> starts = new ArrayList<>();
-for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); in.skip(in.tag())) {
-starts.add(in.position());
-}
-int middle = starts.get(starts.size() / 2);
-return middle == 0 ? List.of() : List.of(Arrays.copyOf(message, middle), Arrays.copyOfRange(message, middle, message.length));
-}
+    /** Splits a message of this node between its series; none if it has only one. */
+    public static List<byte[]> halves(byte[] message) {
+        List<Integer> starts = new ArrayList<>();
+        for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); in.skip(in.tag())) {
+            starts.add(in.position());
+        }
+        int middle = starts.get(starts.size() / 2);
+        return middle == 0
+                ? List.of()
+                : List.of(Arrays.copyOf(message, middle), Arrays.copyOfRange(message, middle, message.length));
+    }
 
-/** Counts the samples in a message of this node. */
-public static int samples(byte[] message) {
-int samples = 0;
-for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); ) {
-in.tag();
-for (WireReader series = in.message(); series.hasNext(); ) {
-int tag = series.tag();
-series.skip(tag);
-samples += tag == LABEL ? 0 : 1;
-}}
-return samples;
-}
+    /** Counts the samples in a message of this node. */
+    public static int samples(byte[] message) {
+        int samples = 0;
+        for (WireReader in = new WireReader(message, 0, message.length); in.hasNext(); ) {
+            in.tag();
+            for (WireReader series = in.message(); series.hasNext(); ) {
+                int tag = series.tag();
+                series.skip(tag);
+                samples += tag == LABEL ? 0 : 1;
+            }
+        }
+        return samples;
+    }
 }

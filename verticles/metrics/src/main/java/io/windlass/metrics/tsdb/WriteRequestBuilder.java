@@ -1,6 +1,7 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.promql.series.Histogram;
+
 /** Encodes samples as a {@link WriteRequest}, series by series. Not thread-safe. */
 final class WriteRequestBuilder {
     private final ProtobufBuffer out = new ProtobufBuffer();
@@ -8,17 +9,18 @@ final class WriteRequestBuilder {
 
     private SeriesKey key;
 
-/** Names the series of the next samples. */
-void series(SeriesKey next) {
-if (series.length() == 0 || !next.equals(key)) {
-endSeries();
-key = next;
-series.put(next.toBytes());
-}}
+    /** Names the series of the next samples. */
+    void series(SeriesKey next) {
+        if (series.length() == 0 || !next.equals(key)) {
+            endSeries();
+            key = next;
+            series.put(next.toBytes());
+        }
+    }
 
-void histogram(long time, Histogram histogram) {
-series.field(WriteRequest.HISTOGRAM, HistogramWire.write(time, histogram));
-}
+    void histogram(long time, Histogram histogram) {
+        series.field(WriteRequest.HISTOGRAM, HistogramWire.write(time, histogram));
+    }
 
     void sample(long time, double value) {
         series.put(WriteRequest.SAMPLE).varint(2 + Double.BYTES + ProtobufBuffer.width(time));

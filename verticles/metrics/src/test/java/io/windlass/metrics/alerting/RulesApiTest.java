@@ -54,9 +54,6 @@ class RulesApiTest {
         }
 
         @Override
-        public void scrape(int tenant, Map<String, String> jobs) {}
-
-        @Override
         public SampleSink sink(int tenant) {
             return (time, samples) -> {};
         }

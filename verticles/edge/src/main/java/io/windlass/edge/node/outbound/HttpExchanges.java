@@ -41,10 +41,16 @@ public final class HttpExchanges {
      * @param timeoutMillis for all of it, after which the connection is closed
      */
     public <T> Future<T> send(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
-        return send(call, Buffer.buffer(call.body()), timeoutMillis, reader, Promise.promise()); }
+        return send(call, Buffer.buffer(call.body()), timeoutMillis, reader, Promise.promise());
+    }
 
-/** The same with a binary body. The caller may fail {@code result}, which ends the request. */
-public <T> Future<T> send(HttpCall call, Buffer body, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader, Promise<T> result) {
+    /** The same with a binary body. The caller may fail {@code result}, which ends the request. */
+    public <T> Future<T> send(
+            HttpCall call,
+            Buffer body,
+            long timeoutMillis,
+            Function<HttpClientResponse, Future<T>> reader,
+            Promise<T> result) {
         Function<Prepared, Future<T>> send =
                 prepared -> new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
                         .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
@@ -62,7 +68,8 @@ public <T> Future<T> send(HttpCall call, Buffer body, long timeoutMillis, Functi
     private Future<Prepared> prepare(HttpCall call, Buffer body, SecretFiles files, long timeoutMillis) {
         MultiMap headers = HttpHeaders.headers();
         call.options().headers().forEach(one -> headers.add(one.name(), files.text(one.value())));
-        Prepared prepared = new Prepared(body, headers, files.inlined(call.options().tls()));
+        Prepared prepared =
+                new Prepared(body, headers, files.inlined(call.options().tls()));
         return call.options()
                 .login()
                 .map(login -> authorization(call.tenant(), login, files, timeoutMillis))

@@ -20,11 +20,12 @@ public final class ResponseBody {
         if (response.statusCode() != 200) {
             return Future.failedFuture("server returned HTTP status " + response.statusCode());
         }
-        return readAny(response, bytesMax, memory); }
+        return readAny(response, bytesMax, memory);
+    }
 
-/** The same, whatever the status is. */
-public static Future<Buffer> readAny(HttpClientResponse response, int bytesMax, IntConsumer memory) {
-Promise<Buffer> whole = Promise.promise();
+    /** The same, whatever the status is. */
+    public static Future<Buffer> readAny(HttpClientResponse response, int bytesMax, IntConsumer memory) {
+        Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
         response.exceptionHandler(whole::tryFail);
         response.handler(piece -> {

@@ -1,9 +1,9 @@
 package io.windlass.metrics.promql.limits;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CountDownLatch;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.promql.series.Labels;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -188,20 +188,27 @@ public final class SampleBudget implements AutoCloseable {
     }
 
     /** Waits for {@code done} while other queries have the processor; throws as {@link #checkTime} does. */
-public void await(CountDownLatch done) {
-if (isRunning) { room.endTurn(); }
-try {
-while (!done.await(QueryRoom.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-if (late.getAsBoolean()) { throw QueryException.timeout("query timed out in the outside store"); }
-}
-} catch (InterruptedException stopping) {
-Thread.currentThread().interrupt();
-throw QueryException.timeout("the node is stopping");
-} finally {
-if (isRunning) { turnNanos = room.beginTurn(); }
-}}
+    public void await(CountDownLatch done) {
+        if (isRunning) {
+            room.endTurn();
+        }
+        try {
+            while (!done.await(QueryRoom.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (late.getAsBoolean()) {
+                    throw QueryException.timeout("query timed out in the outside store");
+                }
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw QueryException.timeout("the node is stopping");
+        } finally {
+            if (isRunning) {
+                turnNanos = room.beginTurn();
+            }
+        }
+    }
 
-/** Returns all memory but {@code bytes}, those of an answer on its way. */
+    /** Returns all memory but {@code bytes}, those of an answer on its way. */
     public void keepOnly(long bytes) {
         long kept = Math.min(bytes, reservedBytes);
         room.release(pool, reservedBytes - kept);

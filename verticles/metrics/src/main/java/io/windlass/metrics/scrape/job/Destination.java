@@ -1,29 +1,36 @@
 package io.windlass.metrics.scrape.job;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.wire.Urls;
 import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.metrics.config.Globals;
-import java.util.List;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.function.LongConsumer;
-import java.util.Map;
-import io.windlass.metrics.promql.limits.QueryException;
-import io.windlass.metrics.config.Section;
 import io.windlass.metrics.config.HttpConfig;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.series.Labels;
-import java.util.LinkedHashMap;
-import java.nio.charset.StandardCharsets;
-import io.windlass.base.wire.Urls;
 import io.windlass.metrics.tsdb.OutgoingSamples.HistogramForm;
-import java.util.function.UnaryOperator;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+
 /**
  * A store that gets the samples of a tenant by remote_write.
  *
  * @param name names its queue on disk
  * @param relabeling returns no labels for a series that is not sent
  */
-public record Destination(String name, String url, Map<String, String> headers, HttpOptions http, long timeoutMillis,
-        UnaryOperator<Labels> relabeling, HistogramForm histograms) {
+public record Destination(
+        String name,
+        String url,
+        Map<String, String> headers,
+        HttpOptions http,
+        long timeoutMillis,
+        UnaryOperator<Labels> relabeling,
+        HistogramForm histograms) {
     public static final long TIMEOUT_MILLIS = 30_000;
     private static final int COUNT_MAX = 8;
     private static final String MEMBER = "remote_write";
@@ -38,7 +45,8 @@ public record Destination(String name, String url, Map<String, String> headers, 
                 Section entry = Section.of(node, "[" + index++ + "]");
                 Destination one = read(entry, external, memory);
                 if (all.size() == COUNT_MAX || all.putIfAbsent(one.name, one) != null) {
-                    throw entry.invalid("name", "a file may have " + COUNT_MAX + " entries, with different names or URLs");
+                    throw entry.invalid(
+                            "name", "a file may have " + COUNT_MAX + " entries, with different names or URLs");
                 }
                 entry.warnings().forEach(warning -> file.warn(MEMBER, warning));
             } catch (QueryException faulty) {
@@ -49,7 +57,8 @@ public record Destination(String name, String url, Map<String, String> headers, 
     }
 
     private static Destination read(Section entry, Map<String, String> external, LongConsumer memory) {
-        for (String name : List.of("queue_config", "metadata_config", "send_exemplars", "round_robin_dns", "protobuf_message")) {
+        for (String name :
+                List.of("queue_config", "metadata_config", "send_exemplars", "round_robin_dns", "protobuf_message")) {
             if (entry.has(name)) {
                 entry.warn(name, "the node sends only samples, by remote_write 1.0, one request at a time");
             }
@@ -57,7 +66,9 @@ public record Destination(String name, String url, Map<String, String> headers, 
         String url = HttpConfig.url(entry, "url");
         Relabeling steps = Relabeling.read(entry, "write_relabel_configs", memory);
         Destination read = new Destination(
-                UUID.nameUUIDFromBytes(entry.text("name").orElse(Urls.masked(url)).getBytes(StandardCharsets.UTF_8)).toString(),
+                UUID.nameUUIDFromBytes(
+                                entry.text("name").orElse(Urls.masked(url)).getBytes(StandardCharsets.UTF_8))
+                        .toString(),
                 url,
                 HttpConfig.plainHeaders(entry.section("headers")),
                 HttpConfig.read(entry),

@@ -28,7 +28,6 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinati
             "the node routes alerts itself, and does not relabel them: upload"
                     + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
                     + " over to Alertmanager with a receiver",
-            
             "remote_read",
             "queries read only the samples of this store: copy others with" + " windlass import",
             "storage",
@@ -74,7 +73,8 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinati
             file.unsupported("otlp", "OTLP has no options: set the attributes in the collector");
         }
         List<Destination> destinations = Destination.all(file, memory);
-file.end(); return new PrometheusConfig(jobs, destinations, file);
+        file.end();
+        return new PrometheusConfig(jobs, destinations, file);
     }
 
     private static JobDefaults global(Section global) {

@@ -95,4 +95,16 @@ class PrometheusConfigTest {
         assertThrows(QueryException.class, () -> read("scrape_configs: [{job_name: a}, {job_name: a}]"));
         assertThrows(QueryException.class, () -> read("scrape_configs: []\nscrape_configs: []"));
     }
+
+    @Test
+    void aFaultyRemoteWriteIsNamedAndStopsNothingElse() {
+        PrometheusConfig config = read("remote_write: [{url: 'http://a/w', sigv4: {}}, {url: 'http://b/w'}]");
+
+        assertEquals(
+                List.of("http://b/w"),
+                config.destinations().stream().map(Destination::url).toList());
+        assertEquals(
+                List.of("remote_write: an entry gets no samples: [0].sigv4: there is no such field"),
+                config.file().warnings());
+    }
 }

@@ -1,0 +1,167 @@
+package io.windlass.metrics.api;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.metrics.alerting.ScrapeNotes;
+import io.windlass.metrics.forward.OutsideStore;
+import io.windlass.metrics.forward.SampleForwarding;
+import io.windlass.metrics.remote.ClusterPeers;
+import io.windlass.metrics.scrape.Scrapes;
+import io.windlass.metrics.scrape.TargetShare;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the scrape jobs and the {@code remote_write} on the log, and decides which targets this node scrapes: all
+ * while it leads or acts alone, or its share if the samples go to an outside store.
+ */
+public final class ScrapeDuty {
+    private static final Logger LOG = LoggerFactory.getLogger(ScrapeDuty.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long TURN_MILLIS = 1_000;
+    private static final ApiRequest NOTHING = new ApiRequest(0, List.of(), new Parameters("", ""), new byte[0]);
+
+    final Scrapes scrapes;
+    final ScrapeNotes notes;
+    final SampleForwarding forwarding;
+    final Optional<OutsideStore> outside;
+
+    private final Vertx vertx;
+    private final SharedRetention.Log log;
+    private final ClusterPeers nodes;
+    private final WorkerExecutor workers;
+    private final Function<ApiRequest, Map<String, ApiAnswer>> reports;
+
+    /** The last jobs that the log has told, by tenant. */
+    private final Map<Integer, Map<String, String>> jobs = new ConcurrentHashMap<>();
+
+    private final Set<Integer> tenants = ConcurrentHashMap.newKeySet();
+    private final Object reading = new Object();
+    private volatile List<String> scrapers = List.of();
+    private volatile boolean knowsJobs;
+    private volatile boolean isStopped;
+
+    /**
+     * The state of a node with an outside store.
+     *
+     * @param shares whether it scrapes its share
+     * @param tenants those with jobs, which a node without a replica cannot list
+     * @param behind see {@link SampleForwarding#behind}
+     */
+    record NodeReport(boolean shares, Set<Integer> tenants, List<Integer> behind) {}
+
+    public ScrapeDuty(
+            Vertx vertx,
+            Scrapes scrapes,
+            SharedRetention.Log log,
+            ApiForwarder peers,
+            SampleForwarding forwarding,
+            Optional<OutsideStore> outside) {
+        this.vertx = vertx;
+        this.scrapes = scrapes;
+        this.log = log;
+        this.notes = new ScrapeNotes(log.entries());
+        this.nodes = peers.nodes;
+        this.forwarding = forwarding;
+        this.outside = outside;
+        this.workers = vertx.createSharedWorkerExecutor("samples-jobs", 2);
+        this.reports = peers.fromOthers("scrape report", asked -> ScrapeApi.json(JSON.valueToTree(report())));
+    }
+
+    /** Reads have a loop of their own, since they wait when a majority is missing. */
+    public void start() {
+        repeat(this::readAll);
+        repeat(this::assign);
+    }
+
+    private void repeat(Callable<Void> turn) {
+        if (!isStopped) {
+            workers.executeBlocking(turn, false).onComplete(done -> vertx.setTimer(TURN_MILLIS, timer -> repeat(turn)));
+        }
+    }
+
+    private NodeReport report() {
+        return new NodeReport(outside.isPresent() && knowsJobs && !isStopped, jobs.keySet(), forwarding.behind());
+    }
+
+    private Void readAll() {
+        if (log.isFounded().getAsBoolean()) {
+            tenants.addAll(forwarding.tenants());
+            if (nodes.holds(nodes.node())) {
+                tenants.addAll(log.entries().tenants());
+            }
+            tenants.forEach(this::read);
+        }
+        knowsJobs = log.isFounded().getAsBoolean();
+        return null;
+    }
+
+    /** Applies the newest jobs and file of a tenant. */
+    void read(int tenant) {
+        synchronized (reading) {
+            // An outdated file of a replica must not cost a queue.
+            boolean isNewest = !log.entries().duty().isAlone();
+            Map<String, String> texts = notes.all(tenant);
+            boolean isChanged = !texts.equals(jobs.put(tenant, texts));
+            try {
+                if (isNewest) {
+                    forwarding.follow(tenant, texts.getOrDefault(ScrapeNotes.FILE, "{}"));
+                }
+            } catch (IOException | RuntimeException failure) {
+                if (isChanged) {
+                    LOG.warn("remote_write of tenant {} is not applied yet: {}", tenant, failure.toString());
+                }
+            }
+        }
+        apply(tenant);
+    }
+
+    private Void assign() throws IOException {
+        if (outside.isPresent()) {
+            scrapers = sharing(outside.get());
+        }
+        jobs.keySet().forEach(this::apply);
+        scrapes.discover();
+        return null;
+    }
+
+    private List<String> sharing(OutsideStore store) throws IOException {
+        List<String> sharing = new ArrayList<>(List.of(nodes.node()));
+        forwarding.behind().forEach(store::noteBacklog);
+        for (Map.Entry<String, ApiAnswer> answer : reports.apply(NOTHING).entrySet()) {
+            NodeReport other = JSON.readValue(answer.getValue().body().getBytes(), NodeReport.class);
+            tenants.addAll(other.tenants);
+            other.behind.forEach(store::noteBacklog);
+            if (other.shares) {
+                sharing.add(answer.getKey());
+            }
+        }
+        return sharing;
+    }
+
+    /** A former leader goes on until it knows the next one. */
+    private synchronized void apply(int tenant) {
+        if (outside.isPresent() ? !scrapers.isEmpty() : log.entries().duty().isActing()) {
+            scrapes.share(new TargetShare(nodes.node(), scrapers));
+            scrapes.follow(tenant, jobs.get(tenant));
+        } else if (!nodes.isLeaderless()) {
+            scrapes.handOver();
+        }
+    }
+
+    public Future<Void> stop() {
+        isStopped = true;
+        return workers.close();
+    }
+}
