@@ -1,5 +1,6 @@
 package io.windlass.server.it.metrics;
 
+import java.util.Locale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,9 +44,9 @@ class OutsideStoreIT {
 
     private final String address = "127.0.0.1:" + Launch.freePort();
     private final Map<String, String> settings = Map.of(
-            "WINDLASS_METRICS_FORWARD_KIND", "victoriametrics",
-            "WINDLASS_METRICS_FORWARD_URL", "http://" + address + "/api/v1/write",
-            "WINDLASS_METRICS_FORWARD_QUERY", "http://" + address);
+            "metrics.forward.kind", "victoriametrics",
+            "metrics.forward.url", "http://" + address + "/api/v1/write",
+            "metrics.forward.query", "http://" + address);
     private Process store;
 
     @BeforeEach
@@ -98,7 +99,7 @@ class OutsideStoreIT {
                         + first.key("0", "read+write+operate").orElseThrow().line() + ","
                         + second.key("7", "read+write+operate").orElseThrow().line());
         for (Map.Entry<String, String> setting : settings.entrySet()) {
-            launch = launch.withVariable(setting.toString());
+            launch = launch.with(setting.getKey() + "=" + setting.getValue());
         }
         try (RunningServer node = launch.startReady()) {
             Client owner = new Client(node.client().base(), node.client().http(), first.text());
@@ -162,7 +163,7 @@ class OutsideStoreIT {
     void nodesDivideTheTargetsAndLoseNothingInAnOutageWithAKill() throws IOException {
         try (ScrapedTarget target = new ScrapedTarget();
                 Cluster cluster = new Cluster(directory.resolve("nodes"))) {
-            settings.forEach(cluster::set);
+            settings.forEach((name, value) -> cluster.set("WINDLASS_" + name.replace(".", "_").toUpperCase(Locale.ROOT), value));
             cluster.run("start");
             Client last = cluster.client(3);
             last.put("/v1/prometheus-config", file(target)).expect(200);
