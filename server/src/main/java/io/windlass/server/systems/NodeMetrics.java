@@ -60,8 +60,9 @@ public final class NodeMetrics {
             BooleanSupplier hasDiskRoom) {
         this.config = config;
         this.registry = registry;
+        this.outside = out.calls();
         if (!config.systems().has(Systems.Name.METRICS)) {
-            this.outside = out.calls();
+
             this.parts = Optional.empty();
             return;
         }
@@ -86,12 +87,14 @@ public final class NodeMetrics {
                 new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
                 out.retentionLog(entries),
                 config.access().isLegacy());
-        Outside calls = out.calls();
-        NodeAlerts alerts = new NodeAlerts(vertx, metrics, entries, calls, config.ways());
-        this.outside = alerts.outside();
-        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, calls, nodes.node())));
+
+        NodeAlerts alerts = new NodeAlerts(
+                vertx, metrics, entries, outside, config.ways(), config.memory().pool(MemoryPart.ALERTS));
+
+        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, outside, nodes.node())));
         metrics.register(registry);
         alerts.register(registry);
+        alerts.start();
     }
 
     /** Returns {@code http} with the metrics and alerting routes added. */
@@ -105,7 +108,7 @@ public final class NodeMetrics {
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }
 
-    /** The dispatcher for the outbound calls of partitions, including calls to alerting. */
+    /** The dispatcher for the outbound calls of partitions. */
     public Outside outside() {
         return outside;
     }

@@ -7,7 +7,6 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Entries;
@@ -30,7 +29,7 @@ public final class NodeAlerts implements Samples {
     private final Vertx vertx;
     private final RuleSamples samples;
     private final Metrics metrics;
-    private final Outside outside;
+
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
     private final LeaderScrapes led;
@@ -41,26 +40,21 @@ public final class NodeAlerts implements Samples {
      *
      * @param outside to other programs and to the systems of the node
      */
-    public NodeAlerts(Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
+    public NodeAlerts(
+            Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways, MemoryPool memory) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
         this.metrics = metrics;
         this.forwarder = metrics.forwarder();
-        this.outside = outside;
-        this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
+
+        this.rounds = new AlertRounds(vertx, entries, outside, this, ways, memory);
         this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
-    /** Returns an {@link Outside} that also runs alert rounds. */
-    public Outside outside() {
-        return (call, onResult) -> {
-            if (call instanceof RoundCall round) {
-                rounds.run(round, onResult);
-            } else {
-                outside.send(call, onResult);
-            }
-        };
+    /** Begins to scrape, evaluate and page whenever this node acts. */
+    public void start() {
+        rounds.start();
     }
 
     /** The jobs that scrape targets, which are noted beside the rules. */

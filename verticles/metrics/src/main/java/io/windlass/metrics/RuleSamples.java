@@ -32,10 +32,13 @@ record RuleSamples(SampleStores stores) {
                 store.checkRoom();
                 SampleBatch batch = store.batch();
                 List<String> faults = new ArrayList<>();
-                samples.forEach((labels, value) -> {
+                samples.forEach((labels, sample) -> {
                     try {
                         batch.series(labels);
-                        batch.add(time, value);
+                        sample.histogram(0)
+                                .ifPresentOrElse(
+                                        histogram -> batch.add(time, histogram),
+                                        () -> batch.add(time, sample.value(0)));
                     } catch (WireException malformed) {
                         batch.refuse();
                         faults.add(malformed.getMessage());

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -131,6 +132,45 @@ class MetricsClusterIT {
             // and the mail about the end is the only other one
             cluster.client(first).delete("/v1/alert-rules/shop").expect(200);
             assertEquals("Subject: [RESOLVED] Visited", next(mail));
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void theLastNodeScrapesEvaluatesAndPagesAlone() throws Exception {
+        try (ScrapedTarget target = new ScrapedTarget();
+                SmallMailServer mail = new SmallMailServer();
+                Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
+            cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
+            cluster.run("start");
+            watch(cluster, target);
+            cluster.client(1)
+                    .put(
+                            "/v1/routes/all",
+                            "{\"receiver\":\"ops\",\"group_wait_seconds\":0,\"match\":{\"alertname\":\"Down\"}}")
+                    .expect(200);
+            cluster.client(1)
+                    .put("/v1/alert-rules/down", "{interval: 1s, rules: [{alert: Down, expr: up == 0}]}")
+                    .expect(200);
+            int leader = cluster.leader(1, METRICS);
+            Client last = cluster.client(1 + leader % 3);
+            MetricsIT.await(last, "visits_total > 2");
+
+            cluster.run("kill", "" + (1 + (leader + 1) % 3));
+            cluster.run("kill", "" + leader);
+            target.hide();
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[FIRING:1] Down"));
+            last.get("/api/v1/rules").has("/data/groups/0/rules/0/health", "ok");
+            last.post("/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Posted\"}}]")
+                    .expect(200);
+
+            cluster.run("restart", "" + leader);
+            Await.untilAsserted(() -> cluster.client(leader)
+                    .get("/api/v2/alerts?filter=alertname%3DPosted")
+                    .has("/0/labels/alertname", "Posted"));
+            last.delete("/v1/alert-rules/down").expect(200);
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[RESOLVED] Down"));
         }
     }
 

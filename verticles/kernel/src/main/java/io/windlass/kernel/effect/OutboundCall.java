@@ -1,4 +1,4 @@
 package io.windlass.kernel.effect;
 
 /** A request that leaves the partition. Immutable, so it may cross threads. */
-public sealed interface OutboundCall permits Announcement, HttpCall, MailCall, NodeCall, RoundCall {}
+public sealed interface OutboundCall permits Announcement, HttpCall, MailCall, NodeCall {}

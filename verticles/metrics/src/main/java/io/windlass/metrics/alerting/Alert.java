@@ -84,4 +84,27 @@ record Alert(
         return new Alert(
                 rule, labels, annotations, value, state, activeAt, firedAt, missingSince, endsAt, isNext, generatorUrl);
     }
+
+    /** A copy whose wait to fire or to resolve began later, but not after {@code latest}. */
+    Alert delayed(long millis, long latest) {
+        return firing()
+                ? with(state, firedAt, Math.min(latest, missingSince + millis), endsAt)
+                : of(rule, Math.min(latest, activeAt + millis));
+    }
+
+    /** A copy that belongs to the rule {@code source}, and began at {@code start}. */
+    Alert of(String source, long start) {
+        return new Alert(
+                source,
+                labels,
+                annotations,
+                value,
+                state,
+                start,
+                firedAt,
+                missingSince,
+                endsAt,
+                isAnnounced,
+                generatorUrl);
+    }
 }

@@ -1,76 +1,79 @@
 package io.windlass.metrics.alerting;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.windlass.kernel.effect.CallResult;
-import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.effect.RoundCall;
-import io.windlass.metrics.alerting.Alert.State;
-import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
+import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleGroup;
-import io.windlass.metrics.promql.limits.QueryException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the rounds of the leader: evaluates rules, commits the changes, and sends messages. */
+/**
+ * Runs alerting while this node acts, see {@link Duty}. Each group of rules has its own timer. Each
+ * tenant has a round every second, which sends notifications and waits neither for rules nor for the log.
+ */
 public final class AlertRounds {
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertRounds.class);
-    private static final long PAUSE_MILLIS = 1_000;
-    private static final long RULE_NANOS_MAX = 10_000_000_000L;
-
-    /** A longer pause between two rounds means that another node has led, or none. */
-    private static final long ABSENCE_MILLIS = 10_000;
+    private static final long ROUND_MILLIS = 1_000;
+    private static final int GROUPS_AT_ONCE = 8;
 
     private final Vertx vertx;
-    private final WorkerExecutor workers;
+    private final WorkerExecutor roundWorkers;
+    private final WorkerExecutor logWorkers;
+    private final WorkerExecutor ruleWorkers;
+
+    /** Runs the groups whose last evaluation took longer than a round, so that they cannot crowd out the others. */
+    private final WorkerExecutor slowWorkers;
+
     private final Entries entries;
     private final Samples samples;
+    private final MemoryPool memory;
     private final NotificationSender courier;
     private final Deliveries deliveries;
     private final Outside outside;
-    private final Map<Integer, AlertmanagerClient> relays = new ConcurrentHashMap<>();
-    private final Map<Integer, StaleMarkers> markers = new ConcurrentHashMap<>();
-    private final Map<Integer, AlertState> boards = new ConcurrentHashMap<>();
-    private final Map<Integer, Map<String, Health>> health = new ConcurrentHashMap<>();
-    private final Set<Future<Boolean>> running = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Long> lookedAt = new ConcurrentHashMap<>();
-    private final Map<Integer, TakeOver> takeOvers = new ConcurrentHashMap<>();
+    private final Map<Integer, TenantRules> tenants = new ConcurrentHashMap<>();
+    private final Map<Object, Future<Void>> running = new ConcurrentHashMap<>();
     private final AlertMeters meters = new AlertMeters();
+    private volatile long tickedAt;
     private volatile boolean isStopped;
-
-    /**
-     * The last evaluation of a rule.
-     *
-     * @param error empty if there was none
-     */
-    record Health(long atMillis, double seconds, String error) {}
 
     /**
      * Rounds over these samples.
      *
      * @param outside sends notifications
+     * @param memory the part of the memory for alerts
      */
-    public AlertRounds(Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways) {
+    public AlertRounds(
+            Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways, MemoryPool memory) {
         this.vertx = vertx;
-        this.workers = vertx.createSharedWorkerExecutor("alerts", 2, 10 * 60, TimeUnit.SECONDS);
+        this.roundWorkers = workers("alerts", 2);
+        this.logWorkers = workers("alerts-log", 2);
+        this.ruleWorkers = workers("rules", GROUPS_AT_ONCE);
+        this.slowWorkers = workers("rules-slow", GROUPS_AT_ONCE);
         this.entries = entries;
         this.samples = samples;
+        this.memory = memory;
         this.outside = outside;
         this.courier = new NotificationSender(outside, ways);
         this.deliveries = new Deliveries(vertx, entries, courier);
+    }
+
+    private WorkerExecutor workers(String name, int threads) {
+        return vertx.createSharedWorkerExecutor(name, threads, 1, TimeUnit.HOURS);
     }
 
     public Entries entries() {
@@ -97,184 +100,160 @@ public final class AlertRounds {
         return courier;
     }
 
-    /** The last evaluations of a tenant's rules on this node, by the key of the group and place. */
-    Map<String, Health> health(int tenant) {
-        return health.computeIfAbsent(tenant, first -> new ConcurrentHashMap<>());
-    }
-
-    /** Does a round and answers after a pause, whatever happens; none is begun after a stop. */
-    public void run(RoundCall call, Consumer<CallResult> onResult) {
-        if (isStopped) {
-            return;
-        }
-        work(() -> look(call.tenant()))
-                .onFailure(trouble -> failed(call.tenant(), trouble))
-                .onComplete(done ->
-                        vertx.setTimer(PAUSE_MILLIS, timer -> onResult.accept(CallResult.of(200, JsonMembers.NONE))));
-    }
-
-    private Future<Boolean> work(Runnable task) {
-        Future<Boolean> done = workers.executeBlocking(
-                () -> {
-                    task.run();
-                    return true;
-                },
-                false);
-        running.add(done);
-        return done.onComplete(end -> running.remove(done));
-    }
-
-    /** Starts no further round, and waits for the running ones and their deliveries. */
-    public Future<Void> stop() {
-        isStopped = true;
-        return Future.join(List.copyOf(running))
-                .transform(end -> deliveries.drain())
-                .transform(end -> workers.close());
-    }
-
-    private void failed(int tenant, Throwable trouble) {
-        boards.remove(tenant);
-        meters.failedRounds.increment();
-        LOG.warn("the alerts of tenant {} could not be evaluated: {}", tenant, trouble.toString());
-    }
-
-    private void look(int tenant) {
-        long now = System.currentTimeMillis();
-        AlertState board = board(tenant);
-        if (now - lookedAt.getOrDefault(tenant, 0L) > ABSENCE_MILLIS) {
-            takeOvers.put(tenant, TakeOver.of(board, now));
-        }
-        TakeOver takeOver = takeOvers.get(tenant);
-        samples.scrape(tenant, board.scrapes);
-        if (samples.isWhole() || !takeOver.isRecent(now)) {
-            board.rules.values().forEach(group -> evaluate(tenant, board, group, now));
-        }
-        markers(tenant).retain(sources(board), now);
-        settle(board, takeOver, now);
-        new Announcements(board, now).run();
-        if (!new Dispatcher(board, now, externalUrl()).run() || board.isConfigBroken()) {
-            meters.failedRounds.increment();
-        }
-        endEscalations(board, now);
-        if (RoundCommit.log(entries, tenant, board)) {
-            deliveries.send(tenant, board, now, System.currentTimeMillis());
-            relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside, notificationMeters()))
-                    .run(board, externalUrl(), now);
-        } else {
-            boards.remove(tenant);
-            // The next round repeats the evaluations that were lost.
-            health.remove(tenant);
-        }
-        lookedAt.put(tenant, System.currentTimeMillis());
-    }
-
     /** The address of the node in links; may be empty. */
     String externalUrl() {
         return courier.settings().externalUrl();
     }
 
-    private StaleMarkers markers(int tenant) {
-        return markers.computeIfAbsent(tenant, first -> new StaleMarkers(samples.sink(tenant)));
+    /** The last evaluations of a group's rules on this node. */
+    Map<Rule, GroupRun.Health> health(int tenant, RuleGroup group) {
+        return Optional.ofNullable(tenants.get(tenant))
+                .flatMap(rules -> rules.run(group))
+                .map(run -> run.health)
+                .orElse(Map.of());
     }
 
-    private static Set<String> sources(AlertState board) {
-        return board.rules.values().stream()
-                .flatMap(group -> group.rules().stream().map(rule -> Evaluation.source(group, rule)))
-                .collect(Collectors.toSet());
+    /** Begins the rounds. */
+    public void start() {
+        vertx.setPeriodic(ROUND_MILLIS, timer -> tick());
     }
 
-    /** The tenant's board, reloaded if the log has changed. */
-    private AlertState board(int tenant) {
-        AlertState known = boards.get(tenant);
-        Entries.Snapshot newest = entries.load(tenant);
-        if (known != null && known.isAt(newest.version())) {
-            return known;
-        }
-        AlertState read = new AlertState(newest);
-        if (known != null) {
-            read.keepEvaluations(known);
-        }
-        boards.put(tenant, read);
-        return read;
+    /** Ends the evaluations, waits for the deliveries, and logs what is left. */
+    public Future<Void> stop() {
+        isStopped = true;
+        resign();
+        return Future.join(List.copyOf(running.values()))
+                .transform(end -> deliveries.drain())
+                .transform(end -> logWorkers.executeBlocking(
+                        Executors.callable(() -> entries.knownTenants().forEach(entries::flush))))
+                .timeout(Duty.PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .transform(end ->
+                        Future.join(roundWorkers.close(), logWorkers.close(), ruleWorkers.close(), slowWorkers.close()))
+                .mapEmpty();
     }
 
-    private void evaluate(int tenant, AlertState board, RuleGroup group, long now) {
-        long turn = now / group.intervalMillis();
-        Map<String, Health> own = health(tenant);
-        for (int i = 0; i < group.rules().size(); i++) {
-            String key = group.key() + "/" + i;
-            Health last = own.get(key);
-            if (last != null && last.atMillis() / group.intervalMillis() == turn) {
-                continue;
-            }
-            long start = System.nanoTime();
-            String error = "";
-            try {
-                new Evaluation(
-                                samples.of(tenant),
-                                markers(tenant)
-                                        .sink(Evaluation.source(
-                                                group, group.rules().get(i))),
-                                board,
-                                now,
-                                () -> samples.queries()
-                                        .ofRule(tenant, () -> System.nanoTime() - start > RULE_NANOS_MAX),
-                                takeOvers.get(tenant),
-                                externalUrl())
-                        .run(group, group.rules().get(i));
-            } catch (QueryException trouble) {
-                error = trouble.getMessage();
-            } catch (RuntimeException trouble) {
-                LOG.warn("a rule of the group {} could not be evaluated", group.key(), trouble);
-                error = "the node failed to evaluate the rule: its log says why";
-            }
-            meters.evaluations.increment();
-            meters.failedEvaluations.add(error.isEmpty() ? 0 : 1);
-            own.put(key, new Health(now, (System.nanoTime() - start) / 1e9, error));
-        }
+    private void resign() {
+        tenants.keySet()
+                .forEach(tenant -> Optional.ofNullable(tenants.remove(tenant)).ifPresent(TenantRules::end));
     }
 
-    /** Resolves alerts whose rule was removed or whose sender stopped; drops old silences. */
-    static void settle(AlertState board, TakeOver takeOver, long now) {
-        Set<String> sources = sources(board);
-        for (String key : List.copyOf(board.alerts.keySet())) {
-            Alert alert = board.alerts.get(key);
-            boolean isLeft = alert.isOfRule()
-                    ? !sources.contains(alert.rule())
-                    : alert.endsAt() <= now && !takeOver.awaitsSender(key, alert, now);
-            if (isLeft && alert.state() == State.PENDING) {
-                board.withdraw(alert);
-            } else if (isLeft && alert.firing()) {
-                long end = alert.isOfRule() ? now : alert.endsAt();
-                board.note(alert.with(State.RESOLVED, alert.firedAt(), 0, end));
-            }
+    private void tick() {
+        long now = System.currentTimeMillis();
+        boolean isActing = entries.duty().isActing();
+        // A process that was frozen, or whose clock has jumped, begins anew as after a restart.
+        if (!isActing || Math.abs(now - tickedAt) > Duty.PATIENCE_MILLIS) {
+            resign();
         }
-        for (Silence silence : List.copyOf(board.silences.values())) {
-            if (now - silence.end() > TimeUnit.DAYS.toMillis(5)) {
-                board.forgetSilence(silence.id());
+        tickedAt = now;
+        List<Integer> known = entries.knownTenants();
+        if (isActing) {
+            work(
+                    logWorkers,
+                    "tenants",
+                    () -> entries.tenants().stream()
+                            .filter(one -> !known.contains(one))
+                            .forEach(this::exchange));
+        }
+        for (int tenant : known) {
+            if (!work(logWorkers, "log " + tenant, () -> exchange(tenant))) {
+                round(tenant);
             }
         }
     }
 
-    /** Drops the due phone calls that nobody needs any more. */
-    static void endEscalations(AlertState board, long now) {
-        List<Notification> calls = board.messages.values().stream()
-                .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
-                .toList();
-        if (calls.isEmpty()) {
+    /** Starts a task, unless the last one of this name is still running. */
+    private boolean work(WorkerExecutor workers, Object name, Runnable task) {
+        Promise<Void> done = Promise.promise();
+        if (isStopped || running.putIfAbsent(name, done.future()) != null) {
+            return false;
+        }
+        workers.executeBlocking(Executors.callable(task), false).onComplete(end -> {
+            running.remove(name);
+            done.complete();
+            if (end.failed() && !isStopped && !tenants.isEmpty()) {
+                meters.failedRounds.increment();
+                LOG.warn(
+                        "alerting has failed ({}), and tries again: {}",
+                        name,
+                        end.cause().toString());
+            }
+        });
+        return true;
+    }
+
+    /** Reads the log, starts a round, and logs the changes. A node that no longer acts hands its changes over. */
+    private void exchange(int tenant) {
+        try {
+            if (entries.duty().isActing()) {
+                entries.load(tenant);
+                tenants.computeIfAbsent(
+                        tenant,
+                        first -> new TenantRules(
+                                new TenantRules.Ports(
+                                        tenant, samples, work -> update(tenant, work), memory, meters, externalUrl()),
+                                System.currentTimeMillis()));
+            }
+        } finally {
+            round(tenant);
+        }
+        entries.flush(tenant);
+    }
+
+    private void update(int tenant, Consumer<AlertState> work) {
+        entries.update(tenant, board -> {
+            work.accept(board);
+            return board;
+        });
+    }
+
+    private void round(int tenant) {
+        TenantRules rules = tenants.get(tenant);
+        if (rules != null) {
+            work(roundWorkers, "round " + tenant, () -> round(tenant, rules));
+        }
+    }
+
+    private void round(int tenant, TenantRules rules) {
+        samples.scrape(tenant, entries.update(tenant, board -> board.scrapes));
+        boolean isAlone = entries.duty().isAlone();
+        update(tenant, board -> {
+            long now = System.currentTimeMillis();
+            rules.gap.advance(now, isAlone);
+            if (samples.isWhole() || isAlone || !rules.gap.isRecent(now)) {
+                rules.follow(board).forEach(run -> evaluate(run, now, ruleWorkers));
+            }
+            rules.settle(board, now);
+            if (!deliveries.send(tenant, board, now) || board.isConfigBroken()) {
+                meters.failedRounds.increment();
+            }
+        });
+        work(ruleWorkers, "marks " + tenant, () -> rules.mark(System.currentTimeMillis()));
+    }
+
+    /** Evaluates a group at {@code due} and at each interval after it. It skips the times that it has missed. */
+    private void evaluate(GroupRun run, long due, WorkerExecutor workers) {
+        if (!run.isCurrent()) {
             return;
         }
-        List<SentAlert> alerts = SentAlert.all(board, "");
-        Muting muting = new Muting(board, alerts, now);
-        Set<String> audible = alerts.stream()
-                .filter(alert -> alert.firing() && !muting.isMuted(alert))
-                .map(SentAlert::key)
-                .collect(Collectors.toSet());
-        for (Notification call : calls) {
-            NotifiedGroup notice = board.notices.get(call.group());
-            if (notice == null || notice.firing().stream().noneMatch(audible::contains)) {
-                board.forgetMessage(call.id());
-            }
+        long left = due - System.currentTimeMillis();
+        if (left > 0) {
+            // Short steps, so that no timer keeps a replaced group in memory.
+            vertx.setTimer(Math.min(left, Duty.PATIENCE_MILLIS), timer -> evaluate(run, due, workers));
+            return;
         }
+        long interval = run.group.intervalMillis();
+        work(workers, List.of(run, due), () -> {
+            long start = System.currentTimeMillis();
+            long at = due + Math.max(0, start - due) / interval * interval;
+            try {
+                if (start - tickedAt <= Duty.PATIENCE_MILLIS) {
+                    run.evaluate(at);
+                }
+            } finally {
+                long end = System.currentTimeMillis();
+                WorkerExecutor next = end - start > ROUND_MILLIS ? slowWorkers : ruleWorkers;
+                evaluate(run, at + interval, next);
+            }
+        });
     }
 }

@@ -62,10 +62,7 @@ final class AlertState {
 
     private int addedGroups;
 
-    private Snapshot snapshot;
-
-    /** Whether {@link #snapshot} has changes of others that the maps lack. */
-    private boolean isBehind;
+    private final Snapshot snapshot;
 
     AlertState(Snapshot snapshot) {
         this.snapshot = snapshot;
@@ -192,11 +189,6 @@ final class AlertState {
         return snapshot;
     }
 
-    /** Whether this board shows exactly the entries of {@code version}. */
-    boolean isAt(long version) {
-        return !isBehind && changes.isEmpty() && snapshot.version() == version;
-    }
-
     /** Whether this board shows exactly these entries. */
     boolean isAt(Snapshot entries) {
         return changes.isEmpty() && snapshot.texts().equals(entries.texts());
@@ -211,20 +203,6 @@ final class AlertState {
                     && known.seen(logged.value(), logged.annotations()).equals(logged);
             return isSame ? known : logged;
         });
-    }
-
-    /**
-     * Marks the changes as committed.
-     *
-     * @param hasOthers whether {@code newest} also has changes of others
-     */
-    void committed(Snapshot newest, boolean hasOthers) {
-        snapshot = newest;
-        isBehind |= hasOthers;
-        messages.keySet().retainAll(newest.of(Kind.MESSAGE).keySet());
-        changes.clear();
-        removed = 0;
-        addedGroups = 0;
     }
 
     List<Change> changes() {

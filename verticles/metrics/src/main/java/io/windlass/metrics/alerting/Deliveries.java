@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.base.wire.Urls;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.metrics.alerting.notify.LongBodies;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Notification.Way;
@@ -12,9 +11,6 @@ import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
 import io.windlass.metrics.alerting.notify.Receiver;
-import io.windlass.metrics.alertstore.AlertsCommand.Change;
-import io.windlass.metrics.alertstore.Entry.Kind;
-import io.windlass.metrics.config.AlertingException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,10 +40,9 @@ final class Deliveries {
     /** Long bodies wait while this much is on its way. */
     private static final long SENDING_CHARS_MAX = 8 << 20;
 
-    private static final long REMOVAL_PAUSE_MILLIS = 250;
-    private static final int REMOVAL_ATTEMPTS_MAX = 2_400;
     private static final long STOP_SECONDS = 5;
 
+    private final Map<Integer, AlertmanagerClient> relays = new ConcurrentHashMap<>();
     private final Vertx vertx;
     private final Entries entries;
     private final NotificationSender sender;
@@ -65,20 +61,41 @@ final class Deliveries {
         this.sender = sender;
     }
 
-    /**
-     * Starts an attempt for each due message. Blocks until the attempts are logged.
-     *
-     * @param board without uncommitted changes
-     * @param roundAt the start of the round, which decides what is due
-     * @param now the time of the attempts; slow rules make it much later
-     */
-    void send(int tenant, AlertState board, long roundAt, long now) {
+    /** Plans and starts the notifications that are due; false if some lack room. */
+    boolean send(int tenant, AlertState board, long now) {
+        String url = sender.settings().externalUrl();
+        new Announcements(board, now).run();
+        boolean hasRoom = new Dispatcher(board, now, url).run();
+        endEscalations(board, now);
         removeOrphans(board);
         List<Notification> due =
-                due(tenant, board, roundAt).stream().map(one -> one.again(now)).toList();
+                due(tenant, board, now).stream().map(one -> one.again(now)).toList();
         due.forEach(board::note);
-        if (RoundCommit.log(entries, tenant, board)) {
-            due.forEach(message -> attempt(tenant, board, message, now));
+        due.forEach(message -> attempt(tenant, board, message, now));
+        relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, sender.outside(), meters))
+                .run(board, url, now);
+        return hasRoom;
+    }
+
+    /** Drops the due phone calls that nobody needs any more. */
+    static void endEscalations(AlertState board, long now) {
+        List<Notification> calls = board.messages.values().stream()
+                .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
+                .toList();
+        if (calls.isEmpty()) {
+            return;
+        }
+        List<SentAlert> alerts = SentAlert.all(board, "");
+        Muting muting = new Muting(board, alerts, now);
+        Set<String> audible = alerts.stream()
+                .filter(alert -> alert.firing() && !muting.isMuted(alert))
+                .map(SentAlert::key)
+                .collect(Collectors.toSet());
+        for (Notification call : calls) {
+            NotifiedGroup notice = board.notices.get(call.group());
+            if (notice == null || notice.firing().stream().noneMatch(audible::contains)) {
+                board.forgetMessage(call.id());
+            }
         }
     }
 
@@ -166,7 +183,11 @@ final class Deliveries {
                     result.words());
         }
         if (isOver) {
-            remove(tenant, message, 1, finish);
+            vertx.executeBlocking(() -> entries.update(tenant, board -> {
+                        board.forgetMessage(message.id());
+                        return board;
+                    }))
+                    .onComplete(done -> finish.run());
             return;
         }
         if (result.retryAfterSeconds() > 0 && held.add(key(tenant, message))) {
@@ -174,23 +195,6 @@ final class Deliveries {
                     TimeUnit.SECONDS.toMillis(result.retryAfterSeconds()), timer -> held.remove(key(tenant, message)));
         }
         finish.run();
-    }
-
-    /** Removes a message from the log. While the log refuses, only the removal is repeated. */
-    private void remove(int tenant, Notification message, int attempt, Runnable finish) {
-        entries.submit(tenant, new Change(Kind.MESSAGE, message.id(), ""), answer -> {
-            if (answer instanceof Answer.Accepted) {
-                finish.run();
-            } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
-                vertx.setTimer(REMOVAL_PAUSE_MILLIS, timer -> remove(tenant, message, attempt + 1, finish));
-            } else {
-                LOG.warn(
-                        "the delivery of {} could not be logged and will be repeated: {}",
-                        message.id(),
-                        AlertingException.of(answer).getMessage());
-                finish.run();
-            }
-        });
     }
 
     /** Waits a few seconds for the attempts in flight, so that a restart does not repeat them. */

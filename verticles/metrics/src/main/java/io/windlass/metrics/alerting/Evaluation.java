@@ -18,14 +18,16 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Evaluates rules at one time: which alerts begin, fire and end. */
+/** Evaluates a rule at one time: which alerts begin, fire and end. */
 final class Evaluation {
 
     /** The time for which an alert that has ended is still shown and told. */
@@ -37,77 +39,88 @@ final class Evaluation {
     private static final int SHORTENED_CHARS_MIN = 20;
 
     private static final String SAME_LABELS = "vector contains metrics with the same labelset after applying ";
+    private static final String OVER_QUOTA =
+            "the rule has more alerts than its quota holds, and the others are left out:"
+                    + " aggregate its result, or raise the part alerts in memory.parts";
 
-    private final SampleSource source;
-    private final SampleSink sink;
-    private final AlertState board;
-    private final long now;
+    /** An alert goes on from imported samples of Prometheus that are at most this old. */
+    private static final long IMPORTED_MILLIS = 3_600_000;
+
+    private final GroupRun run;
+    private final RuleGroup group;
+    private final Rule rule;
+    private final String source;
+    private final TenantRules.Ports ports;
+    private final EvaluationGap gap;
+    private final SampleSource samples;
     private final Supplier<SampleBudget> budgets;
-    private final TakeOver takeOver;
-    private final String externalUrl;
+    private final long now;
+    private final long queriedAt;
 
-    /** The reasons why series of the current result were left out or changed. */
-    private final List<String> faults = new ArrayList<>();
+    /** The pending and firing alerts of the rule, by their labels. */
+    private final Map<Labels, Alert> active = new HashMap<>();
+
+    private Map<String, String> externalLabels = Map.of();
+    private String fault = "";
 
     /**
      * An evaluation.
      *
      * @param budgets makes the budget of each query
      */
-    Evaluation(
-            SampleSource source,
-            SampleSink sink,
-            AlertState board,
-            long now,
-            Supplier<SampleBudget> budgets,
-            TakeOver takeOver,
-            String externalUrl) {
-        this.source = source;
-        this.takeOver = takeOver;
-        this.externalUrl = externalUrl;
-        this.sink = sink;
-        this.board = board;
-        this.now = now;
+    Evaluation(GroupRun run, Rule rule, long now, Supplier<SampleBudget> budgets) {
+        this.run = run;
+        this.group = run.group;
+        this.rule = rule;
+        this.source = source(group, rule);
+        this.ports = run.owner.ports;
+        this.gap = run.owner.gap;
+        this.samples = ports.samples().of(ports.tenant());
         this.budgets = budgets;
+        this.now = now;
+        this.queriedAt = now - group.offsetMillis();
+    }
+
+    /** The place of a rule. Rules of a group may share a name, often one for each severity. */
+    static String source(RuleGroup group, Rule rule) {
+        int namesakes = rule.namesakes();
+        return group.key() + "/" + rule.title() + (namesakes == 0 ? "" : "#" + namesakes);
     }
 
     /**
-     * Evaluates one rule.
+     * Evaluates the rule.
      *
-     * @throws QueryException if its expression has no result, and its alerts stay as they are; or
-     *     if some series of the result are unfit, after the others have been taken
+     * @return why series of the result were left out or changed; empty if none was
+     * @throws QueryException if its expression has no result; its alerts stay as they are
      */
-    void run(RuleGroup group, Rule rule) {
-        faults.clear();
+    String run() {
         try (SampleBudget budget = budgets.get()) {
-            run(group, rule, ask(source, rule.expr(), now - group.offsetMillis(), budget));
+            run.owner.measureGap(now, budget);
+            List<Series> result = ask(samples, rule.expr(), budget);
+            if (group.limit() > 0 && result.size() > group.limit()) {
+                throw QueryException.execution("exceeded limit of %d with %d %s"
+                        .formatted(group.limit(), result.size(), rule.recording() ? "series" : "alerts"));
+            }
+            Map<Labels, Series> written = rule.recording() ? record(result) : alert(result, budget);
+            if (run.isCurrent()) {
+                // Series that the store refuses are not remembered, so its limits bound the memory here too.
+                Set<Labels> before = run.written.put(rule, Set.of());
+                run.owner.write(queriedAt, written, before == null ? Set.of() : before);
+                run.written.put(rule, Set.copyOf(written.keySet()));
+            }
         }
-        if (!faults.isEmpty()) {
-            throw QueryException.execution(faults.get(0));
-        }
+        return fault;
     }
 
-    private void run(RuleGroup group, Rule rule, List<Series> samples) {
-        if (group.limit() > 0 && samples.size() > group.limit()) {
-            throw QueryException.execution("exceeded limit of %d with %d %s"
-                    .formatted(group.limit(), samples.size(), rule.recording() ? "series" : "alerts"));
-        }
-        if (rule.recording()) {
-            record(group, rule, samples);
-        } else {
-            alert(group, rule, samples);
-        }
-    }
-
-    private List<Series> ask(String query, long at) {
+    private List<Series> ask(SampleSource from, String query) {
         try (SampleBudget budget = budgets.get()) {
-            return ask(source, query, at, budget);
+            return ask(from, query, budget);
         }
     }
 
-    private List<Series> ask(SampleSource from, String query, long at, SampleBudget budget) {
+    private List<Series> ask(SampleSource from, String query, SampleBudget budget) {
         QueryResult answer = budget.run(() -> {
-            QueryResult result = new Engine(from).instant(query, at, budget);
+            QueryResult result = new Engine(from).instant(query, queriedAt, budget);
             budget.takeBytes((long) RESULT_BYTES * result.series().size());
             return result;
         });
@@ -117,50 +130,208 @@ final class Evaluation {
         return answer.series();
     }
 
-    private void record(RuleGroup group, Rule rule, List<Series> samples) {
-        Map<Labels, Double> recorded = new HashMap<>();
+    /** The result with the gap cut out of the samples; empty if that fails, which must not stop the rule. */
+    private Optional<List<Series>> bridged() {
+        try {
+            return Optional.of(ask(gap.bridged(samples), rule.expr()));
+        } catch (QueryException trouble) {
+            return Optional.empty();
+        }
+    }
+
+    /** The alerts of the second reading. Without one, all may fire, and none resolves soon after the gap. */
+    private Set<Labels> confirmed(Set<Labels> present, SampleBudget budget) {
+        boolean isSteady =
+                present.equals(active.keySet()) && active.values().stream().allMatch(Alert::firing);
+        if (isSteady || !gap.affects(queriedAt)) {
+            return present;
+        }
+        Set<Labels> assumed = new HashSet<>(present);
+        assumed.addAll(gap.isRecent(queriedAt) ? active.keySet() : Set.of());
+        return bridged().map(other -> labelled(other, budget).keySet()).orElse(assumed);
+    }
+
+    private Map<Labels, Series> record(List<Series> result) {
+        Map<Labels, Series> recorded = named(result);
+        if (recorded.size() < result.size()) {
+            fault = SAME_LABELS + "rule labels";
+        }
+        if (gap.affects(queriedAt)) {
+            bridged().ifPresent(other -> gap.compare(recorded, named(other), queriedAt));
+        }
+        return recorded;
+    }
+
+    /** The series under the labels that the rule records, without those that would share them. */
+    private Map<Labels, Series> named(List<Series> result) {
+        Map<Labels, Series> named = new HashMap<>();
         Set<Labels> ambiguous = new HashSet<>();
-        for (Series series : samples) {
-            if (series.histogram(0).isPresent()) {
-                faults.add("a rule records numbers, not native histograms");
-                continue;
-            }
+        for (Series series : result) {
             Map<String, String> labels = series.labels().asMap();
             labels.put(Labels.METRIC, rule.record());
             labels.putAll(group.labels());
             labels.putAll(rule.labels());
-            if (recorded.put(Labels.of(labels), series.value(0)) != null) {
-                faults.add(SAME_LABELS + "rule labels");
+            if (named.put(Labels.of(labels), series) != null) {
                 ambiguous.add(Labels.of(labels));
             }
         }
-        recorded.keySet().removeAll(ambiguous);
-        sink.add(now - group.offsetMillis(), recorded);
+        named.keySet().removeAll(ambiguous);
+        return named;
     }
 
-    private void alert(RuleGroup group, Rule rule, List<Series> samples) {
-        String source = source(group, rule);
-        Map<String, Alert> found = new HashMap<>();
-        checkRoom(samples.size(), AlertState.ENTRIES_MAX);
-        for (Series series : samples) {
-            Alert alert = shortened(begun(group, rule, series));
-            if (!alert.isTooLong() && found.putIfAbsent(alert.key(), alert) != null) {
-                faults.add(SAME_LABELS + "alert labels");
-            }
+    /** Changes the alerts, and returns their samples. Queries and templates run while the state is not locked. */
+    private Map<Labels, Series> alert(List<Series> result, SampleBudget budget) {
+        ports.state().accept(this::read);
+        Map<Labels, Series> present = labelled(result, budget);
+        if (present.size() < result.size()) {
+            fault = SAME_LABELS + "alert labels";
         }
-        long fresh = found.keySet().stream()
-                .filter(key -> !board.alerts.containsKey(key))
-                .count();
-        checkRoom(fresh, board.alertRoom());
-        List<Alert> missing = new ArrayList<>();
-        board.alerts.forEach((key, alert) -> {
-            if (alert.rule().equals(source) && alert.state() != State.RESOLVED && !found.containsKey(key)) {
-                missing.add(alert);
+        Set<Labels> confirmed = confirmed(present.keySet(), budget);
+        List<Alert> found = begun(present, budget);
+        ports.state().accept(board -> {
+            if (run.isCurrent() && group.equals(board.rules.get(group.key()))) {
+                Predicate<Labels> goesOn = labels -> present.containsKey(labels) || confirmed.contains(labels);
+                if (!run.health.containsKey(rule)) {
+                    adopt(board, goesOn);
+                }
+                read(board);
+                if (active.keySet().stream().allMatch(goesOn)
+                        || !run.owner.awaited(board, source).contains(rule.alert())) {
+                    run.written.computeIfAbsent(rule, first -> shown().keySet());
+                    active.values().stream()
+                            .filter(alert -> !goesOn.test(alert.set()))
+                            .forEach(alert -> missing(board, alert));
+                }
+                admit(board, found, confirmed);
+                read(board);
             }
         });
-        withoutGaps(group, rule, missing).forEach(alert -> missing(rule, alert));
-        found.values().forEach(alert -> seen(rule, alert));
-        show(source);
+        return shown();
+    }
+
+    private void read(AlertState board) {
+        externalLabels = board.externalLabels();
+        active.clear();
+        for (Alert alert : board.alerts.values()) {
+            if (alert.rule().equals(source) && alert.state() != State.RESOLVED) {
+                active.put(alert.set(), alert);
+            }
+        }
+    }
+
+    /** An alert is its labels: a new or moved rule takes over those that it yields, with their state. */
+    private void adopt(AlertState board, Predicate<Labels> isYielded) {
+        for (Alert alert : List.copyOf(board.alerts.values())) {
+            if (alert.isOfRule()
+                    && alert.state() != State.RESOLVED
+                    && rule.alert().equals(alert.labels().get("alertname"))
+                    && isYielded.test(alert.set())
+                    && active.putIfAbsent(alert.set(), alert) == null) {
+                board.note(alert.of(source, alert.activeAt()));
+                board.forget(alert);
+            }
+        }
+    }
+
+    /** Notes the alerts that fit the quota. One always does, and an active one at worst keeps its old annotations. */
+    private void admit(AlertState board, List<Alert> found, Set<Labels> confirmed) {
+        AlertQuota quota = new AlertQuota(ports);
+        if (!found.isEmpty()) {
+            quota.narrow(board, group, source);
+        }
+        boolean isFirst = active.isEmpty();
+        for (Alert alert : found) {
+            Labels labels = alert.set();
+            boolean fits = quota.take(alert, board.alerts.get(alert.key())) || isFirst;
+            if (fits || active.containsKey(labels)) {
+                seen(
+                        board,
+                        fits ? alert : active.get(labels),
+                        confirmed.contains(labels) || !gap.delaysFiring(queriedAt));
+            }
+            fault = fits ? fault : OVER_QUOTA;
+            isFirst = false;
+        }
+    }
+
+    /** The alerts as samples, by which dashboards find them. */
+    private Map<Labels, Series> shown() {
+        Map<Labels, Series> shown = new HashMap<>();
+        active.forEach((labels, alert) -> shown.put(
+                labels.with(Labels.METRIC, "ALERTS")
+                        .with("alertstate", alert.state().word()),
+                Series.of(labels, now, 1)));
+        return shown;
+    }
+
+    private Map<Labels, Series> labelled(List<Series> result, SampleBudget budget) {
+        Map<Labels, Series> labelled = new LinkedHashMap<>();
+        for (Series series : result) {
+            Map<String, String> labels = series.labels().withoutMetric().asMap();
+            labels.putAll(expanded(group.labels(), series));
+            labels.putAll(expanded(rule.labels(), series));
+            labels.put("alertname", rule.alert());
+            labels.values().removeIf(String::isEmpty);
+            Labels set = Labels.of(labels);
+            budget.takeBytes(set.bytes());
+            labelled.putIfAbsent(set, series);
+        }
+        return labelled;
+    }
+
+    private Map<String, String> expanded(Map<String, String> templates, Series series) {
+        TemplateScope scope = new TemplateScope(
+                series.labels().asMap(),
+                series.value(0),
+                now,
+                query -> ask(samples, query),
+                externalLabels,
+                ports.externalUrl());
+        Map<String, String> texts = new TreeMap<>();
+        templates.forEach((name, text) -> texts.put(name, Template.expand(text, scope)));
+        return texts;
+    }
+
+    /** The result as pending alerts. It expands no more annotations than the tenant could keep. */
+    private List<Alert> begun(Map<Labels, Series> present, SampleBudget budget) {
+        Map<Labels, Long> starts = present.isEmpty() || run.health.containsKey(rule) ? Map.of() : imported(budget);
+        AlertQuota quota = new AlertQuota(ports);
+        List<Alert> found = new ArrayList<>();
+        boolean hasRoom = true;
+        for (Labels labels : present.keySet()) {
+            if (hasRoom) {
+                Series series = present.get(labels);
+                Alert alert = shortened(new Alert(
+                        source,
+                        new TreeMap<>(labels.asMap()),
+                        expanded(rule.annotations(), series),
+                        Numbers.text(series.value(0)),
+                        State.PENDING,
+                        starts.getOrDefault(labels, now),
+                        0,
+                        0,
+                        0,
+                        false,
+                        null));
+                if (!alert.isTooLong()) {
+                    found.add(alert);
+                    hasRoom = quota.take(alert, null);
+                }
+            } else if (active.containsKey(labels)) {
+                found.add(active.get(labels));
+            }
+        }
+        return found;
+    }
+
+    /** The starts of the alerts that Prometheus had, moved by the time since its last evaluation. */
+    private Map<Labels, Long> imported(SampleBudget budget) {
+        Labels wanted = Labels.of(Labels.METRIC, "ALERTS_FOR_STATE", "alertname", rule.alert());
+        Map<Labels, Long> starts = new HashMap<>();
+        for (Series last : EvaluationGap.lastSamples(samples, wanted, now - IMPORTED_MILLIS, now, budget)) {
+            starts.put(last.labels().withoutMetric(), now - Math.max(0, last.time(0) - (long) (last.value(0) * 1_000)));
+        }
+        return starts;
     }
 
     /** Halves the longest annotation of an alert until it fits, or only its labels are left. */
@@ -178,82 +349,17 @@ final class Evaluation {
             alert = alert.seen(alert.value(), texts);
         }
         if (whole.isTooLong()) {
-            faults.add(Alert.TOO_LONG);
+            fault = Alert.TOO_LONG;
         }
         return alert;
     }
 
-    /** Leaves out the alerts that may be missing only because a take-over left a gap in samples. */
-    private List<Alert> withoutGaps(RuleGroup group, Rule rule, List<Alert> missing) {
-        Predicate<Alert> isOlder = alert -> alert.activeAt() < takeOver.at();
-        if (!takeOver.isRecent(now - group.offsetMillis()) || missing.stream().noneMatch(isOlder)) {
-            return missing;
-        }
-        Set<String> names = new HashSet<>();
-        missing.forEach(alert -> names.addAll(alert.labels().keySet()));
-        names.removeAll(rule.labels().keySet());
-        names.removeAll(group.labels().keySet());
-        names.remove("alertname");
-        WarmUp watched = new WarmUp(source, takeOver.at(), rule.expr(), names);
-        try (SampleBudget budget = budgets.get()) {
-            ask(watched, rule.expr(), now - group.offsetMillis(), budget);
-        }
-        return missing.stream()
-                .filter(alert -> !isOlder.test(alert) || watched.hasSamplesOf(alert.set()))
-                .toList();
-    }
-
-    private static void checkRoom(long alerts, int room) {
-        if (alerts > room) {
-            throw QueryException.execution("a tenant may have %d alerts, and the rule adds %d: aggregate its result"
-                    .formatted(AlertState.ENTRIES_MAX, alerts));
-        }
-    }
-
-    /** Writes the alerts of a rule as samples, by which dashboards find them. */
-    private void show(String source) {
-        Map<Labels, Double> samples = new HashMap<>();
-        for (Alert alert : board.alerts.values()) {
-            if (alert.rule().equals(source) && alert.state() != State.RESOLVED) {
-                Labels labels = alert.set().with(Labels.METRIC, "ALERTS");
-                samples.put(labels.with("alertstate", alert.state().word()), 1.0);
-            }
-        }
-        sink.add(now, samples);
-    }
-
-    /** Identifies a rule. Rules of a group may share a name, often one for each severity. */
-    static String source(RuleGroup group, Rule rule) {
-        int namesakes = rule.namesakes();
-        return group.key() + "/" + rule.title() + (namesakes == 0 ? "" : "#" + namesakes);
-    }
-
-    private Alert begun(RuleGroup group, Rule rule, Series series) {
-        Map<String, String> own = series.labels().withoutMetric().asMap();
-        TemplateScope scope = new TemplateScope(
-                series.labels().asMap(),
-                series.value(0),
-                now,
-                query -> ask(query, now),
-                board.externalLabels(),
-                externalUrl);
-        Map<String, String> labels = new TreeMap<>(own);
-        group.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
-        rule.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
-        labels.put("alertname", rule.alert());
-        labels.values().removeIf(String::isEmpty);
-        Map<String, String> annotations = new TreeMap<>();
-        rule.annotations().forEach((name, text) -> annotations.put(name, Template.expand(text, scope)));
-        String value = Numbers.text(series.value(0));
-        return new Alert(source(group, rule), labels, annotations, value, State.PENDING, now, 0, 0, 0, false, null);
-    }
-
     /** Logs a change of state; updates an unchanged alert in memory only. */
-    private void seen(Rule rule, Alert alert) {
+    private void seen(AlertState board, Alert alert, boolean mayFire) {
         Alert before = board.alerts.get(alert.key());
         boolean goesOn = before != null && before.state() != State.RESOLVED;
         Alert current = goesOn ? before.seen(alert.value(), alert.annotations()) : alert;
-        if (!current.firing() && now - current.activeAt() >= rule.forMillis()) {
+        if (mayFire && !current.firing() && now - current.activeAt() >= rule.forMillis()) {
             board.note(current.with(State.FIRING, now, 0, 0));
         } else if (before != null && !goesOn) {
             board.note(current.with(State.PENDING, before.firedAt(), 0, before.endsAt())
@@ -265,7 +371,7 @@ final class Evaluation {
         }
     }
 
-    private void missing(Rule rule, Alert alert) {
+    private void missing(AlertState board, Alert alert) {
         if (alert.state() == State.PENDING) {
             board.withdraw(alert);
         } else if (alert.missingSince() == 0 && rule.keepMillis() > 0) {

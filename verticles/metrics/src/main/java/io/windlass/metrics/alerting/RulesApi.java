@@ -49,7 +49,7 @@ public final class RulesApi {
     public AlertResponse rules(AlertRequest query) {
         RuleFilter filter = new RuleFilter(query);
         AlertState board = new AlertState(rounds.entries().load(query.tenant()));
-        Map<String, AlertRounds.Health> health = rounds.health(query.tenant());
+
         Map<String, List<Alert>> active = board.alerts.values().stream()
                 .filter(alert -> alert.state() != State.RESOLVED)
                 .collect(Collectors.groupingBy(Alert::rule));
@@ -57,9 +57,8 @@ public final class RulesApi {
         for (RuleGroup group : board.rules.values()) {
             List<Map<String, Object>> rules = new ArrayList<>();
             double seconds = 0;
-            for (int i = 0; i < group.rules().size(); i++) {
-                Rule rule = group.rules().get(i);
-                AlertRounds.Health last = health.get(group.key() + "/" + i);
+            for (Rule rule : group.rules()) {
+                GroupRun.Health last = rounds.health(query.tenant(), group).get(rule);
                 seconds += last == null ? 0 : last.seconds();
                 if (filter.passes(group) && filter.passes(rule)) {
                     List<Alert> alerts = active.getOrDefault(Evaluation.source(group, rule), List.of());
@@ -85,8 +84,7 @@ public final class RulesApi {
         return shown;
     }
 
-    private static Map<String, Object> rule(
-            Rule rule, List<Alert> alerts, AlertRounds.Health last, boolean showsAlerts) {
+    private static Map<String, Object> rule(Rule rule, List<Alert> alerts, GroupRun.Health last, boolean showsAlerts) {
         Map<String, Object> shown = new LinkedHashMap<>();
         if (!rule.recording()) {
             boolean firing = alerts.stream().anyMatch(Alert::firing);

@@ -2,16 +2,12 @@
  * Alerts: rules as Prometheus has them, and messages as Alertmanager sends them.
  *
  * <pre>
- *   alertstore -------- entries: rules, silences ..., and what was noted before
- *        | RoundCall, to the leader, about once a second
- *   AlertRounds ---- AlertState  what the entries mean
- *        |----- Evaluation  rules over samples: which alerts are pending, firing, resolved
- *        |----- Dispatcher  which groups of alerts need a message: by RouteNode, Muting and timers
- *        |----- RoundCommit entries change, unless another leader has changed them meanwhile
- *        `----- Deliveries  mail, webhooks, phone; removes the entry after delivery
+ *   alertstore ----- entries: rules, silences, alerts and receipts, on the log
+ *   Entries -------- WorkingCopy   the entries with the changes of this node, which are logged afterwards
+ *        |           AlertState    their parsed form
+ *   AlertRounds ---- Duty          whether this node leads, or acts alone
+ *        |----- TenantRules, GroupRun, Evaluation   a timer for each group: pending, firing, resolved
+ *        `----- Deliveries, Dispatcher              a round every second: the notifications that are due
  * </pre>
- *
- * <p>A message is logged before it is sent, so a node that takes over sends what is left. It
- * repeats only a message whose delivery was not logged.
  */
 package io.windlass.metrics.alerting;

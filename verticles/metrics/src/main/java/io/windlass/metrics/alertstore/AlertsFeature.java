@@ -1,8 +1,6 @@
 package io.windlass.metrics.alertstore;
 
-import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
@@ -10,15 +8,13 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordGlossary;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
-import java.util.Optional;
 
-/** Stores the alert state, and schedules the leader's evaluation rounds. */
+/** Stores the alert state. */
 public final class AlertsFeature implements Feature<Alerts> {
     @Override
     public String name() {
@@ -91,18 +87,5 @@ public final class AlertsFeature implements Feature<Alerts> {
     @Override
     public List<AlertsRejection> rejections() {
         return List.of(AlertsRejection.values());
-    }
-
-    /** Has the leader look at the alerts of each tenant, again as soon as it has done so. */
-    @Override
-    public List<Effect<Alerts>> effects(Alerts committed, Deadlines deadlines) {
-        return committed.index.tenants().stream().map(AlertsFeature::round).toList();
-    }
-
-    private static Effect<Alerts> round(int tenant) {
-        return new Effect<>(
-                Integer.toString(tenant),
-                new RoundCall(tenant),
-                result -> new AlertsCommand.ChangeEntries(tenant, Optional.empty(), List.of()));
     }
 }

@@ -4,9 +4,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** The members of {@code global} in a {@code prometheus.yml} that concern rules and alerts. */
-public record Globals(Map<String, String> externalLabels, OptionalLong evaluationIntervalMillis) {
+public record Globals(
+        Map<String, String> externalLabels, OptionalLong evaluationIntervalMillis, long queryOffsetMillis) {
     /** Those of a tenant that has uploaded no file. */
-    public static final Globals NONE = new Globals(Map.of(), OptionalLong.empty());
+    public static final Globals NONE = new Globals(Map.of(), OptionalLong.empty(), 0);
 
     private static final long EVALUATION_MILLIS = 60_000;
 
@@ -16,7 +17,10 @@ public record Globals(Map<String, String> externalLabels, OptionalLong evaluatio
         labels.values().removeIf(String::isEmpty);
         long interval =
                 global.duration("evaluation_interval").filter(set -> set > 0).orElse(EVALUATION_MILLIS);
-        return new Globals(labels, OptionalLong.of(interval));
+        return new Globals(
+                labels,
+                OptionalLong.of(interval),
+                global.duration("rule_query_offset").orElse(0L));
     }
 
     /** Reads them from a whole file that has been accepted. */

@@ -222,14 +222,18 @@ final class NativeHistograms {
     }
 
     /** Sums histograms; empty, with a warning, if their buckets are incompatible. */
-    Optional<Histogram> total(double[] marks, String metric, int position) {
-        Optional<Histogram> total = Optional.of(get(marks[0]));
-        int seen = compareResets(0, marks[0], position);
-        for (int i = 1; i < marks.length && total.isPresent(); i++) {
+    Optional<HistogramSum> total(double[] marks, String metric, int position) {
+        Optional<HistogramSum> total = Optional.of(HistogramSum.before(get(marks[0])));
+        int seen = 0;
+        for (int i = 0; i < marks.length && total.isPresent(); i++) {
             seen = compareResets(seen, marks[i], position);
-            total = sum(total.get(), get(marks[i]), 1, "aggregation", metric, position);
+            total = plus(total.get(), marks[i], metric, position);
         }
         return total;
+    }
+
+    Optional<HistogramSum> plus(HistogramSum total, double mark, String metric, int position) {
+        return total.plus(get(mark), (one, other) -> sum(one, other, 1, "aggregation", metric, position));
     }
 
     void ignored(Expression.Aggregation aggregation) {

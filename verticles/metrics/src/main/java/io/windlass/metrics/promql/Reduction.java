@@ -2,7 +2,6 @@ package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.math.Mean;
-import io.windlass.metrics.promql.series.Histogram;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.syntax.Aggregator;
 import io.windlass.metrics.promql.syntax.Expression;
@@ -44,7 +43,7 @@ final class Reduction {
         int[] resets;
 
         /** Their sum; null at a step where their buckets are incompatible. */
-        Histogram[] totals;
+        HistogramSum[] totals;
     }
 
     Reduction(Expression.Aggregation aggregation, Context context, int steps) {
@@ -120,24 +119,19 @@ final class Reduction {
             take(group, (long) HISTOGRAM_STEP_BYTES * steps);
             group.counts = new int[steps];
             group.resets = new int[steps];
-            group.totals = new Histogram[steps];
+            group.totals = new HistogramSum[steps];
         }
         group.resets[step] = histograms.compareResets(
                 group.resets[step], mark, aggregation.of().start());
-        Histogram histogram = histograms.get(mark);
-        Histogram before = group.totals[step];
         if (group.counts[step]++ == 0) {
-            take(group, histogram.bytes());
-            group.totals[step] = histogram;
-        } else if (before != null) {
-            Optional<Histogram> sum = histograms.sum(
-                    before,
-                    histogram,
-                    1,
-                    "aggregation",
-                    labels.metric(),
-                    aggregation.of().start());
-            take(group, sum.map(Histogram::bytes).orElse(0) - before.bytes());
+            group.totals[step] = HistogramSum.before(histograms.get(mark));
+            take(group, group.totals[step].bytes());
+        }
+        HistogramSum before = group.totals[step];
+        if (before != null) {
+            Optional<HistogramSum> sum = histograms.plus(
+                    before, mark, labels.metric(), aggregation.of().start());
+            take(group, sum.map(HistogramSum::bytes).orElse(0) - before.bytes());
             group.totals[step] = sum.orElse(null);
         }
     }

@@ -16,13 +16,9 @@ import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Yaml;
-import io.windlass.metrics.promql.limits.QueryException;
-import io.windlass.metrics.promql.series.Labels;
-import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -173,8 +169,7 @@ class AlertingTest {
         disk("a", 0.25);
         watched.pass(10);
 
-        Labels labels = Labels.of("__name__", "host:disk_used:max", "host", "a");
-        assertEquals(Map.of(labels, 0.25), watched.recorded);
+        assertEquals(0.25, watched.last("__name__", "host:disk_used:max", "host", "a"));
     }
 
     @Test
@@ -203,12 +198,12 @@ class AlertingTest {
         disk("a", 0.95);
         watched.pass(120);
         Notification second = watched.messages.get(1);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
+        Deliveries.endEscalations(watched.board(), second.nextAt());
         assertTrue(watched.board().messages.containsKey(second.id()));
 
         disk("a", 0.5);
         watched.pass(60);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
+        Deliveries.endEscalations(watched.board(), second.nextAt());
         assertFalse(watched.board().messages.containsKey(second.id()));
     }
 
@@ -289,15 +284,6 @@ class AlertingTest {
     }
 
     @Test
-    void aRuleWithTooManyAlertsFailsAlone() {
-        for (int i = 0; i <= AlertState.ENTRIES_MAX; i++) {
-            disk("h" + i, 0.95);
-        }
-        assertThrows(QueryException.class, () -> watched.pass(10));
-        assertEquals(List.of(), watched.board().changes());
-    }
-
-    @Test
     void aSeriesThatIsUnfitFailsItsRuleButNotItsNeighbours() {
         watched.rules("""
                 name: disk
@@ -313,7 +299,8 @@ class AlertingTest {
         disk("b".repeat(7_000), 1);
         disk("c".repeat(17_000), 1);
 
-        assertThrows(QueryException.class, () -> watched.pass(1));
+        watched.pass(1);
+        assertEquals(List.of(Alert.TOO_LONG), watched.errors());
         assertEquals(List.of("Full FIRING", "Full FIRING"), watched.states());
     }
 
@@ -332,21 +319,6 @@ class AlertingTest {
                 {"matchers":[{"name":"a","value":"b"}],"endsAt":"2100-01-01T00:00:00Z"}
                 """;
         assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", watched.now()));
-    }
-
-    @Test
-    void seriesThatARuleNoLongerWritesAreStale() {
-        List<Boolean> stale = new ArrayList<>();
-        StaleMarkers markers = new StaleMarkers(
-                (time, samples) -> samples.values().forEach(value -> stale.add(Series.isStale(value))));
-        Map<Labels, Double> one = Map.of(Labels.of("host", "a"), 1.0);
-
-        markers.sink("rule").add(1, one);
-        markers.sink("rule").add(2, Map.of());
-        markers.sink("rule").add(3, one);
-        markers.retain(Set.of(), 4);
-
-        assertEquals(List.of(false, true, false, true), stale);
     }
 
     @Test

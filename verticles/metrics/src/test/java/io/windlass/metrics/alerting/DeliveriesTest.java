@@ -64,7 +64,9 @@ class DeliveriesTest {
 
     private void round(Deliveries leader, int seconds) {
         long now = START + seconds * 1_000L;
-        leader.send(0, board(), now, now);
+        entries.load(0);
+        entries.update(0, board -> leader.send(0, board, now));
+        entries.flush(0);
     }
 
     private void call() {
@@ -101,7 +103,7 @@ class DeliveriesTest {
         log("m1", Way.PHONE, "+1555", "");
         AlertState stale = board();
         round(second, 0);
-        first.send(0, stale, START, START);
+        first.send(0, stale, START);
 
         assertEquals(1, node.requests.size());
     }

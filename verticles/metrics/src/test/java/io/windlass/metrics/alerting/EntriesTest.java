@@ -1,7 +1,6 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,17 +59,18 @@ class EntriesTest {
     }
 
     @Test
-    void aRoundGoesOnAfterAClientsChangeButNotAfterAnotherLeaders() {
-        for (Kind other : List.of(Kind.SILENCE, Kind.GROUP)) {
-            AlertState board = new AlertState(entries.load(0));
-            NotifiedGroup group = NotifiedGroup.begun(other.name(), Map.of(), 0);
-            board.note(group);
-            entries.change(0, new Change(other, "other", "{}"));
+    void changesHoldWithoutTheLogAndYieldToThoseOfOthersWhenItIsBack() {
+        node.isLeaderless = true;
+        node.millis = Duty.PATIENCE_MILLIS;
+        entries.accept(0, List.of(new Change(Kind.SILENCE, "a", "own"), new Change(Kind.SILENCE, "b", "own")));
+        entries.flush(0);
+        assertEquals(Map.of("a", "own", "b", "own"), entries.load(0).of(Kind.SILENCE));
 
-            assertEquals(other == Kind.SILENCE, RoundCommit.log(entries, 0, board));
-            assertEquals(other == Kind.SILENCE, entries.load(0).of(Kind.GROUP).containsKey(group.key()));
-            assertFalse(board.isAt(entries.load(0).version()));
-        }
+        node.isLeaderless = false;
+        Entries other = node.entries(vertx);
+        other.change(0, new Change(Kind.SILENCE, "b", "theirs"));
+        entries.flush(0);
+        assertEquals(Map.of("a", "own", "b", "theirs"), other.load(0).of(Kind.SILENCE));
     }
 
     @Test

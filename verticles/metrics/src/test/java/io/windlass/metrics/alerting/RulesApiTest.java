@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
-import io.windlass.kernel.effect.CallResult;
+import io.windlass.base.client.Await;
 import io.windlass.kernel.effect.HttpOptions.Secret;
-import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +67,8 @@ class RulesApiTest {
                 node.entries(vertx),
                 node,
                 new History(),
-                new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), ""));
+                new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), ""),
+                new MemoryPool("alerts", 1 << 20));
     }
 
     @Test
@@ -79,11 +78,8 @@ class RulesApiTest {
                 "file",
                 name -> List.of(),
                 "{rules: [{alert: Bad, expr: 'x[1m]'}, {alert: Good, expr: vector(1)}]}"));
-        CompletableFuture<CallResult> round = new CompletableFuture<>();
-        rounds.run(new RoundCall(0), round::complete);
-        round.join();
-
-        assertEquals(2, rounds.meters().evaluations.sum());
+        rounds.start();
+        Await.until(rounds.meters().evaluations::sum, count -> count == 2);
         assertEquals(1, rounds.meters().failedEvaluations.sum());
         assertEquals(1, new AlertState(rounds.entries().load(0)).alerts.size());
     }

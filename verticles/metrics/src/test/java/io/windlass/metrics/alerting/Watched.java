@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alerting.notify.LongBodies;
 import io.windlass.metrics.alerting.notify.Notification;
@@ -11,7 +12,7 @@ import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.SampleSource;
-import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.limits.QueryRoom;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Matchers;
@@ -33,26 +34,69 @@ final class Watched {
     private final Map<Labels, Double> values = new TreeMap<>();
     final List<Notification> messages = new ArrayList<>();
     final List<Notification> events = new ArrayList<>();
-    final Map<Labels, Double> recorded = new TreeMap<>();
+
     private final List<Post> posts = new ArrayList<>();
     private AlertState board;
-    private TakeOver takeOver = new TakeOver(0, Map.of());
+    private final List<GroupRun> runs = new ArrayList<>();
+    private final Map<Labels, TreeMap<Long, Series>> stored = new TreeMap<>();
+    private TenantRules tenant;
+    boolean isAlone;
     private long now = START;
 
     /** The body of a webhook, and the second since the start at which it was logged. */
     record Post(long second, JsonNode body) {}
 
-    /** Metrics that have had their values for ever. */
-    private final SampleSource source = (matchers, from, to, budget, reader) -> {
-        values.forEach((labels, value) -> {
-            if (Matchers.match(matchers, labels)) {
-                reader.accept(new Series(labels, new long[] {to}, new double[] {value}));
-            }
-        });
-    };
+    /** The values of each second without an outage, and the samples of rules. */
+    private final class Store implements Samples {
+        @Override
+        public SampleSource of(int number) {
+            return (matchers, from, to, budget, reader) -> stored.forEach((labels, all) -> {
+                if (Matchers.match(matchers, labels)) {
+                    Map<Long, Series> some = all.subMap(from, true, to, true);
+                    reader.accept(new Series(
+                            labels,
+                            some.keySet().stream().mapToLong(time -> time).toArray(),
+                            some.values().stream()
+                                    .mapToDouble(one -> one.value(0))
+                                    .toArray()));
+                }
+            });
+        }
+
+        @Override
+        public QueryRoom queries() {
+            return new QueryRoom(new MemoryPool("queries", 1 << 26), 1);
+        }
+
+        @Override
+        public void scrape(int number, Map<String, String> jobs) {}
+
+        @Override
+        public SampleSink sink(int number) {
+            return (time, samples) -> samples.forEach((labels, sample) -> store(labels, time, sample));
+        }
+    }
 
     Watched() {
-        restart();
+        outage(0);
+    }
+
+    private void store(Labels labels, long time, Series sample) {
+        stored.computeIfAbsent(labels, first -> new TreeMap<>()).putIfAbsent(time, sample);
+    }
+
+    /** The newest value of a series. */
+    double last(String... labels) {
+        return stored.get(Labels.of(labels)).lastEntry().getValue().value(0);
+    }
+
+    /** The errors of the last evaluations. */
+    List<String> errors() {
+        return runs.stream()
+                .flatMap(run -> run.health.values().stream())
+                .map(GroupRun.Health::error)
+                .filter(error -> !error.isEmpty())
+                .toList();
     }
 
     void set(double value, String... labels) {
@@ -76,7 +120,14 @@ final class Watched {
         restart();
     }
 
+    /** Ends a series with a stale marker. */
     void unset(String... labels) {
+        pause(labels);
+        store(Labels.of(labels), now + 1, Series.of(Labels.EMPTY, now, Series.STALE_MARKER));
+    }
+
+    /** Stops the samples of a series. */
+    void pause(String... labels) {
         values.remove(Labels.of(labels));
     }
 
@@ -89,7 +140,10 @@ final class Watched {
     void outage(int seconds) {
         now += seconds * 1_000L;
         restart();
-        takeOver = TakeOver.of(board, now);
+        runs.clear();
+        MemoryPool memory = new MemoryPool("alerts", 8 << 20);
+        tenant = new TenantRules(
+                new TenantRules.Ports(0, new Store(), work -> work.accept(board), memory, new AlertMeters(), URL), now);
     }
 
     List<Post> webhooks() {
@@ -115,24 +169,21 @@ final class Watched {
     }
 
     private void look() {
-        for (RuleGroup group : board.rules.values()) {
-            if (now % group.intervalMillis() == 0) {
-                Evaluation evaluation = new Evaluation(
-                        source,
-                        (time, samples) -> recorded.putAll(samples),
-                        board,
-                        now,
-                        () -> new SampleBudget(1_000_000),
-                        takeOver,
-                        URL);
-                group.rules().forEach(rule -> evaluation.run(group, rule));
-            }
-        }
-        AlertRounds.settle(board, takeOver, now);
+        values.forEach((labels, value) -> store(labels, now, Series.of(labels, now, value)));
+        tenant.gap.advance(now, isAlone);
+        runs.addAll(tenant.follow(board));
+        runs.removeIf(run -> !run.isCurrent());
+        tenant.settle(board, now);
+        runs.stream().filter(run -> now % run.group.intervalMillis() == 0).forEach(run -> run.evaluate(now));
+        tenant.mark(now);
         new Announcements(board, now).run();
         new Dispatcher(board, now, URL).run();
         board.changes().forEach(this::commit);
-        board.committed(snapshot(), false);
+        if (!board.changes().isEmpty()) {
+            AlertState before = board;
+            restart();
+            board.keepEvaluations(before);
+        }
     }
 
     private void commit(Change change) {

@@ -103,7 +103,7 @@ public final class RuleFile {
                 file,
                 name,
                 duration(node, "interval"),
-                duration(node, "query_offset"),
+                node.hasNonNull("query_offset") ? duration(node, "query_offset") : -1,
                 node.path("limit").asInt(0),
                 labels,
                 numbered(read));

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param file the name under which a client has put them
  * @param intervalMillis between evaluations; 0 if the group names none, until it is {@link #timed}
- * @param offsetMillis how far in the past the rules query
+ * @param offsetMillis how far in the past the rules query; likewise -1
  * @param limit the greatest number of alerts or samples of a rule, 0 for none
  * @param labels of all rules
  */
@@ -24,11 +24,12 @@ public record RuleGroup(
 
     private static final long INTERVAL_MILLIS = 15_000;
 
-    /** The group with the interval at which it is evaluated. */
+    /** The group with the interval and the offset at which it is evaluated. */
     public RuleGroup timed(Globals globals) {
         long usual = globals.evaluationIntervalMillis().orElse(INTERVAL_MILLIS);
         long interval = Math.max(1_000, intervalMillis == 0 ? usual : intervalMillis);
-        return new RuleGroup(file, name, interval, offsetMillis, limit, labels, rules);
+        long offset = offsetMillis < 0 ? globals.queryOffsetMillis() : offsetMillis;
+        return new RuleGroup(file, name, interval, offset, limit, labels, rules);
     }
 
     public String key() {

@@ -41,14 +41,17 @@ public final class Mean {
     /** Adds {@code value} to {@code total}, and accumulates the rounding error. */
     private double plus(double value, double total) {
         double next = total + value;
-        if (Double.isInfinite(next)) {
-            lost = 0;
-        } else if (Math.abs(total) >= Math.abs(value)) {
-            lost += total - next + value;
-        } else {
-            lost += value - next + total;
-        }
+        lost = Double.isInfinite(next) ? 0 : lost + roundingError(total, value);
         return next;
+    }
+
+    /** The part of {@code one + other} that rounding loses; 0 if the sum is not finite. */
+    public static double roundingError(double one, double other) {
+        double sum = one + other;
+        if (!Double.isFinite(sum)) {
+            return 0;
+        }
+        return Math.abs(one) >= Math.abs(other) ? one - sum + other : other - sum + one;
     }
 
     public double mean() {

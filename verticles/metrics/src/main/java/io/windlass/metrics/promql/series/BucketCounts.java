@@ -3,6 +3,7 @@ package io.windlass.metrics.promql.series;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntUnaryOperator;
 
@@ -64,8 +65,8 @@ public final class BucketCounts {
         return size == indexes.length ? new BucketCounts(indexes, changed) : of(at, changed, size);
     }
 
-    /** Returns {@code this + factor * other}. */
-    public BucketCounts plus(BucketCounts other, double factor) {
+    /** Combines the counts of each bucket; a missing one is 0. */
+    BucketCounts combine(BucketCounts other, DoubleBinaryOperator operator) {
         int[] at = new int[indexes.length + other.indexes.length];
         double[] sums = new double[at.length];
         int size = 0;
@@ -75,8 +76,7 @@ public final class BucketCounts {
             int own = i < indexes.length ? indexes[i] : Integer.MAX_VALUE;
             int next = j < other.indexes.length ? other.indexes[j] : Integer.MAX_VALUE;
             at[size] = Math.min(own, next);
-            double sum = own <= next ? counts[i++] : 0;
-            sum += next <= own ? factor * other.counts[j++] : 0;
+            double sum = operator.applyAsDouble(own <= next ? counts[i++] : 0, next <= own ? other.counts[j++] : 0);
             sums[size] = sum;
             size += sum == 0 ? 0 : 1;
         }

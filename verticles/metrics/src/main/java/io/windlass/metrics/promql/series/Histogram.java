@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.DoubleBinaryOperator;
 
 /**
  * A native histogram: observations counted by buckets.
@@ -101,17 +102,22 @@ public record Histogram(
      * @return empty if only one of them has custom bounds
      */
     public Optional<Histogram> plus(Histogram other, double factor) {
+        return combine(other, (own, added) -> own + factor * added).map(sum -> factor < 0 ? sum.asGauge() : sum);
+    }
+
+    /** Combines each number with that of {@code other}; empty as for {@link #plus}. */
+    public Optional<Histogram> combine(Histogram other, DoubleBinaryOperator operator) {
         return aligned(this, other).map(both -> {
             Histogram one = both.get(0);
-            Histogram added = both.get(1);
+            Histogram two = both.get(1);
             return new Histogram(
                     one.shape,
-                    one.count + factor * added.count,
-                    one.sum + factor * added.sum,
-                    one.zeros + factor * added.zeros,
-                    one.positive.plus(added.positive, factor),
-                    one.negative.plus(added.negative, factor),
-                    isGauge || other.isGauge || factor < 0);
+                    operator.applyAsDouble(one.count, two.count),
+                    operator.applyAsDouble(one.sum, two.sum),
+                    operator.applyAsDouble(one.zeros, two.zeros),
+                    one.positive.combine(two.positive, operator),
+                    one.negative.combine(two.negative, operator),
+                    isGauge || other.isGauge);
         });
     }
 

@@ -46,6 +46,16 @@ public final class Series {
         this.histograms = histograms;
     }
 
+    /** A series of one float. */
+    public static Series of(Labels labels, long time, double value) {
+        return new Series(labels, new long[] {time}, new double[] {value});
+    }
+
+    /** Other raw samples, whose marks refer to the histograms of this series. */
+    public Series with(long[] nextTimes, double[] nextValues) {
+        return new Series(labels, nextTimes, nextValues, Optional.empty(), histograms);
+    }
+
     /** Returns a copy whose samples are rollups. */
     public Series with(Totals all) {
         return with(times, values, all);

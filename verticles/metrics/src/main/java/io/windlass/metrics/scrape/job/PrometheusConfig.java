@@ -83,9 +83,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
         if (Globals.read(global).externalLabels().values().stream().anyMatch(value -> value.contains("$"))) {
             global.warn("external_labels", "variables are not expanded: write their values");
         }
-        if (global.duration("rule_query_offset").orElse(0L) > 0) {
-            global.warn("rule_query_offset", "it does not apply: rules query the present");
-        }
+
         if (global.has("query_log_file")) {
             global.warn("query_log_file", "queries are not logged");
         }

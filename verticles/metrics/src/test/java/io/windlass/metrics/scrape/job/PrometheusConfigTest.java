@@ -46,7 +46,7 @@ class PrometheusConfigTest {
         assertEquals(
                 new Limits(1_536, 9, 0, 0, 0, 0, 0),
                 jobs.get(1).rules().options().limits());
-        assertEquals(new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000)), Globals.ofFile(file));
+        assertEquals(new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000), 0), Globals.ofFile(file));
         assertEquals(List.of(), read(file).file().warnings());
     }
 
