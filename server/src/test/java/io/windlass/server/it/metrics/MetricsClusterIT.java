@@ -135,6 +135,45 @@ class MetricsClusterIT {
         }
     }
 
+    @Test
+    @Tag("release")
+    void theLastNodeScrapesEvaluatesAndPagesAlone() throws Exception {
+        try (ScrapedTarget target = new ScrapedTarget();
+                SmallMailServer mail = new SmallMailServer();
+                Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
+            cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
+            cluster.run("start");
+            watch(cluster, target);
+            cluster.client(1)
+                    .put(
+                            "/v1/routes/all",
+                            "{\"receiver\":\"ops\",\"group_wait_seconds\":0,\"match\":{\"alertname\":\"Down\"}}")
+                    .expect(200);
+            cluster.client(1)
+                    .put("/v1/alert-rules/down", "{interval: 1s, rules: [{alert: Down, expr: up == 0}]}")
+                    .expect(200);
+            int leader = cluster.leader(1, METRICS);
+            Client last = cluster.client(1 + leader % 3);
+            MetricsIT.await(last, "visits_total > 2");
+
+            cluster.run("kill", "" + (1 + (leader + 1) % 3));
+            cluster.run("kill", "" + leader);
+            target.hide();
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[FIRING:1] Down"));
+            last.get("/api/v1/rules").has("/data/groups/0/rules/0/health", "ok");
+            last.post("/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Posted\"}}]")
+                    .expect(200);
+
+            cluster.run("restart", "" + leader);
+            Await.untilAsserted(() -> cluster.client(leader)
+                    .get("/api/v2/alerts?filter=alertname%3DPosted")
+                    .has("/0/labels/alertname", "Posted"));
+            last.delete("/v1/alert-rules/down").expect(200);
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[RESOLVED] Down"));
+        }
+    }
+
     private static void readsWhatAnyNodeWrote(Cluster cluster) {
         String path = "/v1/alert-rules/quiet";
         String rules = RULES.replace("shop", "quiet").replace("> 0", "< 0");
