@@ -58,6 +58,8 @@ outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
   proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128
   direct: [localhost, 127.0.0.1, "::1"]   # hosts that are called without it; .example.org: its subdomains
   authority: ""     # a PEM file of certificate authorities, trusted beside those of the JVM
+  directories: auto # the directories whose files scrape jobs and receivers may name, such as [/etc/prometheus];
+                    # auto: none, but all in a data directory of 0.3.0 or earlier
 
 binary:
   port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port

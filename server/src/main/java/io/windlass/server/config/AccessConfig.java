@@ -26,7 +26,7 @@ public record AccessConfig(Optional<JwtSettings> jwt, boolean isLegacy, EgressSe
             case "off", "false" -> false;
             default -> throw new SettingsException("access.legacy is auto or off");
         };
-        EgressSettings egress = OutboundConfig.of(settings, isLocal);
+        EgressSettings egress = OutboundConfig.of(settings, isLocal, counts.isBeforeFormat4());
         return new AccessConfig(
                 jwt(settings), isLegacy, counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress);
     }

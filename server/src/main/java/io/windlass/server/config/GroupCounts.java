@@ -90,8 +90,8 @@ public final class GroupCounts {
         return !text.isEmpty() && !text.contains(OWNER);
     }
 
-    /** Whether a version began this data directory that took any certificate of the authority for a node. */
-    boolean hasUnnamedPeers() throws IOException {
+    /** Whether a version began this data directory that took any certificate of the authority, and read any file. */
+    boolean isBeforeFormat4() throws IOException {
         String text = text(disk);
         return !text.isEmpty() && !text.contains(NAMES);
     }

@@ -91,8 +91,9 @@ public record NodeConfig(
                 usual.framesInFlight(),
                 usual.waitNanos(),
                 state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
+        AccessConfig access = AccessConfig.of(settings, counts, http.isPrivate());
         return new NodeConfig(
-                PeerConfig.of(settings, groups.switchedOff(), counts.hasUnnamedPeers()),
+                PeerConfig.of(settings, groups.switchedOff(), counts.isBeforeFormat4()),
                 http,
                 BinaryConfig.of(settings, http.settings()),
                 resp(settings, http.settings()).filter(port -> systems.has(Systems.Name.LEADERBOARDS)),
@@ -112,8 +113,9 @@ public record NodeConfig(
                 FriendsConfig.of(settings),
                 MetricsConfig.of(settings),
                 PaymentConfig.of(settings),
-                NotifierConfig.of(settings, http.settings()),
-                AccessConfig.of(settings, counts, http.isPrivate()),
+                NotifierConfig.of(settings, http.settings())
+                        .reading(access.egress().files()),
+                access,
                 systems,
                 memory,
                 StoreConfig.of(settings, System.getenv()));

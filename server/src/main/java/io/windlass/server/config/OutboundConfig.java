@@ -6,6 +6,7 @@ import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.edge.node.outbound.Network;
+import io.windlass.edge.node.outbound.ReadableFiles;
 import io.windlass.server.process.BuildInfo;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
@@ -16,13 +17,14 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the settings of the requests that the node sends. */
 final class OutboundConfig {
     private OutboundConfig() {}
 
     /** {@code isLocal} says that the node listens on the loopback address alone. */
-    static EgressSettings of(Settings settings, boolean isLocal) {
+    static EgressSettings of(Settings settings, boolean isLocal, boolean isOldDirectory) {
         List<Network> networks = settings.list(Setting.OUTBOUND_NETWORKS).stream()
                 .map(OutboundConfig::network)
                 .toList();
@@ -33,7 +35,23 @@ final class OutboundConfig {
                         .map(host -> host.toLowerCase(Locale.ROOT))
                         .toList(),
                 trust(settings),
-                "Windlass/" + BuildInfo.OWN.version());
+                "Windlass/" + BuildInfo.OWN.version(),
+                files(settings, isOldDirectory));
+    }
+
+    private static ReadableFiles files(Settings settings, boolean isOldDirectory) {
+        List<String> listed = settings.list(Setting.OUTBOUND_DIRECTORIES);
+        boolean isAuto = listed.equals(List.of("auto"));
+        if (!isAuto && !listed.stream().allMatch(one -> one.startsWith("/"))) {
+            throw new SettingsException("outbound.directories is auto, or a list of absolute paths");
+        }
+        // The node's relay reads its authority as receivers do.
+        Stream<String> all = Stream.concat(
+                isAuto ? Stream.empty() : listed.stream(), Stream.of(settings.text(Setting.SMTP_AUTHORITY)));
+        return isAuto && isOldDirectory
+                ? ReadableFiles.ANY
+                : new ReadableFiles(
+                        all.filter(one -> !one.isEmpty()).map(Path::of).toList());
     }
 
     private static Network network(String text) {

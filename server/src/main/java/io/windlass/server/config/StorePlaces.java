@@ -103,7 +103,7 @@ public final class StorePlaces implements ObjectStores {
                 login.get(0).strip(),
                 login.get(1).strip(),
                 login.get(2).strip(),
-                OutboundConfig.of(settings, true));
+                OutboundConfig.of(settings, true, false));
     }
 
     private static Optional<String> first(String setting, Map<String, String> variables, String... names) {

@@ -87,6 +87,7 @@ public enum Setting {
     OUTBOUND_PROXY(""),
     OUTBOUND_DIRECT("localhost,127.0.0.1,::1"),
     OUTBOUND_AUTHORITY("", Kind.PATH),
+    OUTBOUND_DIRECTORIES("auto"),
     KAFKA_PROPERTIES("", Kind.PATH),
     DATA_DIR("./data", Kind.PATH),
     DISK_RESERVE_BYTES("0"),

@@ -83,6 +83,7 @@ public final class ProductionCluster implements AutoCloseable {
                 .with("peers.nodes=" + peers)
                 .with("peers.tls.certificate=" + own + ".crt")
                 .with("peers.tls.key=" + own + ".key")
+                .with("outbound.directories=" + authority.certificate().getParent())
                 .with("peers.tls.authority=" + authority.certificate())
                 .with("http.host=" + host(node))
                 .with("http.port=" + httpPort)

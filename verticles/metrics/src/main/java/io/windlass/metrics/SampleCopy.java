@@ -33,7 +33,7 @@ public final class SampleCopy {
     public static final List<FileKind> KINDS = List.of(
             new FileKind("sample log", "metrics/[0-9]+/[0-9]+[.]head", RecordFile::check, Repair.REWRITE),
             new FileKind("retention", "metrics/[0-9]+/(retention|usual)", RecordFile::check, Repair.REWRITE),
-            new FileKind("series", "metrics/[0-9]+/series", RecordFile::check, Repair.SALVAGE),
+            new FileKind("series", "metrics/[0-9]+/(series|tombstones)", RecordFile::check, Repair.SALVAGE),
             new FileKind(
                     "sample block",
                     "metrics/[0-9]+/[0-9]+-[0-9]+-[0-9]+[.][a-z0-9]+",
@@ -91,7 +91,7 @@ public final class SampleCopy {
 
     private static List<String> names(ReadableDisk disk, String directory) throws IOException {
         return disk.list(directory).stream()
-                .filter(name -> name.matches("series|retention|usual|[0-9-]+\\.[a-z0-9]+"))
+                .filter(name -> name.matches("series|tombstones|retention|usual|[0-9-]+\\.[a-z0-9]+"))
                 .toList();
     }
 

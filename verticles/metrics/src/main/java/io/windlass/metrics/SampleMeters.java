@@ -38,10 +38,10 @@ final class SampleMeters {
         gauge("windlass.samples.bytes", "Size of the sample files in bytes", SampleStore::bytes);
         gauge("windlass.samples.damaged.blocks", "Corrupt blocks of samples", SampleStore::damagedBlocks);
         FunctionCounter.builder("windlass.samples.written", write, RemoteWrite::stored)
-                .description("Samples stored from remote_write and topics")
+                .description("Samples stored from remote_write, OTLP, pushes and topics")
                 .register(registry);
         FunctionCounter.builder("windlass.samples.refused", write, RemoteWrite::refused)
-                .description("Samples refused from remote_write and topics")
+                .description("Samples refused from remote_write, OTLP, pushes and topics")
                 .register(registry);
         FunctionCounter.builder("windlass.samples.of.refused.series", stores.room(), SampleRoom::refusedSamples)
                 .description("Samples from any source whose series was malformed or beyond a limit")

@@ -24,7 +24,7 @@ import java.util.regex.PatternSyntaxException;
 record ConfigFile(Path path, ObjectNode tree) {
     private static final Pattern SECRET_FILE =
             Pattern.compile("(ca|cert|key|url|username|credentials|bearer_token|(routing|service)_key"
-                    + "|\\w*(password|secret|api_url))_file");
+                    + "|\\w*(password|secret|api_url|bot_token|chat_id))_file");
 
     /** A file without any of these, such as a rule file, would remove all scrape jobs. */
     private static final List<String> SECTIONS =
@@ -32,7 +32,7 @@ record ConfigFile(Path path, ObjectNode tree) {
 
     /** Members whose keys are the user's own words. */
     private static final Set<String> FREE =
-            Set.of("labels", "params", "endpoint_params", "details", "headers", "http_headers");
+            Set.of("labels", "params", "endpoint_params", "details", "payload", "headers", "http_headers");
 
     static ConfigFile read(Path path) throws IOException {
         if (!Files.isRegularFile(path)) {

@@ -81,7 +81,9 @@ class ScrapeIT {
                 .directory(directory.toFile())
                 .redirectError(directory.resolve("prometheus.log").toFile())
                 .start();
-        try (RunningServer server = Launch.on(directory.resolve("node")).startReady()) {
+        try (RunningServer server = Launch.on(directory.resolve("node"))
+                .with("outbound.directories=" + directory)
+                .startReady()) {
             Client http = server.client();
             upload(http, "", file).expect(200).has("/jobs/0", "node");
             Client peer = new Client(URI.create("http://127.0.0.1:" + port));

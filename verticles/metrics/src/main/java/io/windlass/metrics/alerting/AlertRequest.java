@@ -1,9 +1,13 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.edge.node.outbound.ReadableFiles;
+import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.NamedPage;
+import io.windlass.metrics.config.Section;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -12,12 +16,20 @@ import java.util.function.Function;
  * @param name the last value of the path; empty if it has none
  * @param parameters all values of a parameter of the address, by its name
  * @param version that of the entries on which a conditional write is based
+ * @param isAbandoned whether its client has left
+ * @param isUpgrading whether the cluster has a node of format 3
  */
 public record AlertRequest(
-        int tenant, String name, Function<String, List<String>> parameters, String body, Optional<Long> version) {
+        int tenant,
+        String name,
+        Function<String, List<String>> parameters,
+        String body,
+        Optional<Long> version,
+        BooleanSupplier isAbandoned,
+        boolean isUpgrading) {
     /** A request without a precondition. */
     AlertRequest(int tenant, String name, Function<String, List<String>> parameters, String body) {
-        this(tenant, name, parameters, body, Optional.empty());
+        this(tenant, name, parameters, body, Optional.empty(), () -> false, false);
     }
 
     NamedPage page(Collection<String> names) {
@@ -28,8 +40,27 @@ public record AlertRequest(
         return parameters.apply(parameter);
     }
 
+    /** A flag of a list; an empty value counts as none, as in Prometheus. */
+    boolean flag(String parameter, boolean usual) {
+        return Section.flag(
+                parameter,
+                all(parameter).stream().filter(word -> !word.isEmpty()).toList(),
+                usual);
+    }
+
     /** A flag, true unless it says otherwise. */
     boolean isWanted(String parameter) {
-        return !all(parameter).contains("false");
+        return flag(parameter, true);
+    }
+
+    /** Refuses receivers with a member that this node, or another one, would not honour. */
+    void check(Section receivers, ReadableFiles readable) {
+        receivers.refuseUnsupported();
+        receivers
+                .files()
+                .forEach((file, member) -> readable.refusal(tenant, file).ifPresent(why -> {
+                    throw AlertingException.invalid(member + ": " + why);
+                }));
+        receivers.refuseNewer(isUpgrading);
     }
 }

@@ -1,6 +1,8 @@
 package io.windlass.metrics.alerting;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.metrics.config.Json;
+import java.util.List;
 
 /**
  * The answer to a client.
@@ -15,5 +17,10 @@ public record AlertResponse(int status, String json) {
 
     static AlertResponse success(Object data) {
         return ok(java.util.Map.of("status", "success", "data", data));
+    }
+
+    /** A copy with the member {@code warnings}, if there are any. */
+    AlertResponse with(List<String> warnings) {
+        return warnings.isEmpty() ? this : ok(Json.read(json, ObjectNode.class).putPOJO("warnings", warnings));
     }
 }

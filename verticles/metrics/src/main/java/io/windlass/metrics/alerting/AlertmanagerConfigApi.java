@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.node.outbound.ReadableFiles;
 import io.windlass.metrics.alerting.notify.Receivers;
 import io.windlass.metrics.alerting.routing.AlertmanagerConfig;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -18,9 +19,11 @@ import java.util.Optional;
 /** The endpoints of a whole {@code alertmanager.yml}. */
 public final class AlertmanagerConfigApi {
     private final Entries entries;
+    private final ReadableFiles files;
 
     public AlertmanagerConfigApi(AlertRounds rounds) {
         this.entries = rounds.entries();
+        this.files = rounds.courier().settings().files();
     }
 
     /** Replaces the file, or changes nothing. */
@@ -32,28 +35,23 @@ public final class AlertmanagerConfigApi {
         try {
             Section file = Section.of(tree);
             config = AlertmanagerConfig.read(file, AlertState.reader(stored));
-            check(file, stored, query.tenant());
+            checkNames(file, stored);
+            query.check(file, files);
         } catch (QueryException malformed) {
             throw AlertingException.invalid(malformed.getMessage());
         }
-        if (!query.all("dry_run").contains("true")) {
+        if (!Section.flag("dry_run", query.all("dry_run"), false)) {
             entries.edit(query.tenant(), query.version(), changes);
         }
         return AlertResponse.ok(summary(config));
     }
 
-    private static void check(Section file, Entries.Snapshot stored, int tenant) {
+    private static void checkNames(Section file, Entries.Snapshot stored) {
         for (Section receiver : file.sections("receivers")) {
             String name = receiver.text("name").orElseThrow();
             if (stored.of(Kind.RECEIVER).containsKey(name)) {
                 receiver.unsupported("name", "/v1/receivers/" + name + " has this name: delete or rename one");
             }
-        }
-        file.refuseUnsupported();
-        List<String> files = file.fileMembers();
-        if (tenant != 0 && !files.isEmpty()) {
-            throw QueryException.badData(
-                    String.join(", ", files) + ": only tenant 0 may name files of the node: write the value itself");
         }
     }
 

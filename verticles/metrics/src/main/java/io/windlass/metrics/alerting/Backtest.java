@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Tries a rule on samples of the past. */
 final class Backtest {
@@ -35,10 +36,11 @@ final class Backtest {
     record Firing(Map<String, String> labels, String activeAt, String firedAt, String resolvedAt) {}
 
     /** The firings between two times, the oldest first, and the distance of the evaluations. */
-    Map<String, Object> run(long from, long to) {
+    Map<String, Object> run(long from, long to, BooleanSupplier isAbandoned) {
         long step = Math.max(STEP_MILLIS, (to - from) / (Engine.MAX_POINTS - 1) + 1);
         long start = System.nanoTime();
-        try (SampleBudget budget = room.ofRequest(tenant, () -> System.nanoTime() - start > NANOS_MAX)) {
+        try (SampleBudget budget =
+                room.ofRequest(tenant, () -> System.nanoTime() - start > NANOS_MAX || isAbandoned.getAsBoolean())) {
             return budget.run(() -> run(from, to, step, budget));
         }
     }

@@ -166,7 +166,9 @@ public final class PartsApi {
             texts.put(groups.get(i).key(), Json.write(nodes.get(i)));
         }
         submit(query, StoredRules.replace(of(query, Kind.RULES), query.name(), texts));
-        return groups.isEmpty() ? AlertResponse.ok(Map.of("groups", nodes)) : rules(query);
+        return groups.isEmpty()
+                ? AlertResponse.ok(Map.of("groups", nodes))
+                : rules(query).with(RuleFile.warnings(groups));
     }
 
     private void submit(AlertRequest query, List<List<Change>> commands) {

@@ -3,7 +3,6 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.wire.Urls;
-import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.Notification;
@@ -59,9 +58,7 @@ public final class ReceiversApi {
         }
         Change change = new Change(Kind.RECEIVER, query.name(), text);
         entries.edit(query.tenant(), query.version(), List.of(change));
-        ObjectNode shown = shown(query.name(), text);
-        warnings.forEach(warning -> shown.withArray("warnings").add(warning));
-        return AlertResponse.ok(shown);
+        return AlertResponse.ok(shown(query.name(), text)).with(warnings);
     }
 
     /** Returns the warnings of a definition that can be stored. */
@@ -69,14 +66,11 @@ public final class ReceiversApi {
         Section section = Section.of(body);
         try {
             new Receivers(templateFiles(query)).parse(section);
-            section.refuseUnsupported();
+            query.check(section, rounds.courier().settings().files());
         } catch (QueryException refused) {
             throw AlertingException.invalid(refused.getMessage());
         }
-        if (query.tenant() != Principal.OWNER && !section.fileMembers().isEmpty()) {
-            throw AlertingException.invalid(
-                    section.fileMembers().get(0) + ": only tenant 0 may name files: give the value");
-        }
+
         return section.warnings();
     }
 
@@ -160,14 +154,14 @@ public final class ReceiversApi {
         }
         String stored = Json.write(Map.of("text", query.body()));
         PartsApi.checkSize(stored);
-        TemplateFiles.check(query.body());
         Map<String, String> files = templateFiles(query);
+        List<String> warnings = TemplateFiles.check(query.body(), files);
         if (files.size() >= TEMPLATE_FILES_MAX && !files.containsKey(query.name())) {
             throw AlertingException.invalid("there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
         }
         Change change = new Change(Kind.TEMPLATE, query.name(), stored);
         entries.edit(query.tenant(), query.version(), List.of(change));
-        return AlertResponse.ok(new TemplateFile(query.name(), query.body()));
+        return AlertResponse.ok(new TemplateFile(query.name(), query.body())).with(warnings);
     }
 
     private Map<String, String> templateFiles(AlertRequest query) {

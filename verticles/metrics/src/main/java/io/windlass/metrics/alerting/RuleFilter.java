@@ -42,7 +42,7 @@ final class RuleFilter {
     }
 
     boolean showsAlerts() {
-        return !request.all("exclude_alerts").contains("true");
+        return !request.flag("exclude_alerts", false);
     }
 
     private boolean isListed(String parameter, String value) {

@@ -125,7 +125,8 @@ public final class RulesApi {
             throw AlertingException.invalid("from must be a time in the past, and before to");
         }
         try {
-            return AlertResponse.ok(new Backtest(rounds.samples(), query.tenant(), rule).run(from, to));
+            return AlertResponse.ok(
+                    new Backtest(rounds.samples(), query.tenant(), rule).run(from, to, query.isAbandoned()));
         } catch (QueryException trouble) {
             throw trouble.kind() == QueryException.Kind.UNAVAILABLE
                     ? AlertingException.unavailable(trouble.getMessage())

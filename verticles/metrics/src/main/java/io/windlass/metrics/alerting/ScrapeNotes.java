@@ -6,11 +6,15 @@ import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.config.OtlpOptions;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The jobs that scrape targets, as texts on the log beside the rules, so that all nodes know them.
@@ -22,7 +26,12 @@ public final class ScrapeNotes {
 
     private static final String CONFIG = "prometheus";
 
+    private static final long FRESH_NANOS = 1_000_000_000;
+
     private final Entries entries;
+    private final Map<Integer, KnownOptions> otlp = new ConcurrentHashMap<>();
+
+    private record KnownOptions(OtlpOptions options, long untilNanos) {}
 
     public ScrapeNotes(AlertRounds rounds) {
         this.entries = rounds.entries();
@@ -89,6 +98,31 @@ public final class ScrapeNotes {
         List<Change> changes = ConfigFiles.changes(CONFIG, text);
         if (!isDryRun) {
             entries.edit(tenant, version, changes);
+            otlp.remove(tenant);
         }
+    }
+
+    /**
+     * The options of OTLP, at most a second old; the last known ones while the log does not answer.
+     *
+     * @throws AlertingException if none are known
+     */
+    public OtlpOptions otlp(int tenant) {
+        KnownOptions known = otlp.get(tenant);
+        if (known == null || System.nanoTime() - known.untilNanos() > 0) {
+            try {
+                String file = all(tenant).getOrDefault(FILE, "{}");
+                known = new KnownOptions(
+                        OtlpOptions.read(Section.of(Yaml.read(file)).section("otlp")), System.nanoTime() + FRESH_NANOS);
+            } catch (AlertingException unavailable) {
+                if (known == null) {
+                    throw unavailable;
+                }
+                // Each attempt holds up a writer of samples.
+                known = new KnownOptions(known.options(), System.nanoTime() + 30 * FRESH_NANOS);
+            }
+            otlp.put(tenant, known);
+        }
+        return known.options();
     }
 }

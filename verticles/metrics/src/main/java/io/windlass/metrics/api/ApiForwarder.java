@@ -12,10 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Forwards API requests to the leader, to a node that has the samples, or to all nodes.
@@ -28,6 +31,12 @@ import java.util.function.Consumer;
  * </pre>
  */
 public final class ApiForwarder {
+
+    /** The header with the time of a call to all nodes; empty on a single node, and beside one of format 3. */
+    static final String BEGUN_AT = "Begun-At";
+
+    /** The header that names a forwarded query, and the call that ends it. */
+    private static final String CANCEL = "cancel";
 
     private static final int TOO_LARGE = 422;
     private static final int HEAD_BYTES = 1_024;
@@ -43,20 +52,26 @@ public final class ApiForwarder {
     /** The answer of a node that does not have all samples. */
     private static final ApiAnswer NOT_HERE = ApiAnswer.text(0, "");
 
+    private final Vertx vertx;
     private final ClusterPeers nodes;
     private final SampleHolding holding;
     private final PeerCalls peers;
     private final Workers workers;
     private final Map<String, Served> calls = new ConcurrentHashMap<>();
 
+    /** The queries of other nodes whose clients have left. */
+    private final Set<String> cancelled = ConcurrentHashMap.newKeySet();
+
     /** A call as this node runs it for the others. */
     private record Served(Workers pool, ApiHandler.Call call) {}
 
     public ApiForwarder(Vertx vertx, SampleHolding holding) {
+        this.vertx = vertx;
         this.holding = holding;
         this.nodes = holding.nodes();
         this.peers = nodes.api();
         this.workers = new Workers(vertx, "samples-colleagues");
+        calls.put(CANCEL, new Served(workers, this::cancel));
         peers.serve(this::serve);
     }
 
@@ -117,12 +132,27 @@ public final class ApiForwarder {
 
     private Optional<ApiAnswer> askAny(List<String> holders, String name, ApiRequest asked) {
         for (String node : holders) {
-            Optional<ApiAnswer> answer = ask(node, name, asked, QUERY_TIMEOUT);
+            Optional<ApiAnswer> answer = askWhileAwaited(node, name, asked);
             if (answer.filter(one -> one.status() != NOT_HERE.status()).isPresent()) {
                 return answer;
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<ApiAnswer> askWhileAwaited(String node, String name, ApiRequest asked) {
+        asked.parameters().withHeader(CANCEL, UUID.randomUUID().toString());
+        long watch = vertx.setPeriodic(PAUSE_MILLIS, timer -> {
+            if (asked.isAbandoned().getAsBoolean() && vertx.cancelTimer(timer)) {
+                ApiRequest bare = new ApiRequest(asked.tenant(), List.of(), asked.parameters(), new byte[0]);
+                peers.call(node, List.of(question(CANCEL, bare)), none -> {});
+            }
+        });
+        try {
+            return ask(node, name, asked, QUERY_TIMEOUT);
+        } finally {
+            vertx.cancelTimer(watch);
+        }
     }
 
     private static QueryException noHolder() {
@@ -139,16 +169,24 @@ public final class ApiForwarder {
         return !nodes.others().isEmpty() && nodes.others().stream().allMatch(peers::isReachable);
     }
 
-    /** Lets the other nodes that answer carry out a call, whatever comes of it. */
-    Consumer<ApiRequest> toOthers(String name, ApiHandler.Call own) {
+    boolean isUpgrading() {
+        return peers.lacks(4);
+    }
+
+    /** Lets the other nodes that answer carry out a call, and returns their answers. */
+    Function<ApiRequest, List<ApiAnswer>> toOthers(String name, ApiHandler.Call own) {
         calls.put(name, new Served(workers, own));
-        return asked -> nodes.others().forEach(node -> ask(node, name, asked, TIMEOUT));
+        return asked -> nodes.others().stream()
+                .flatMap(node -> ask(node, name, asked, TIMEOUT).stream())
+                .toList();
     }
 
     /** A call that each node carries out. */
     ApiHandler.Call byAll(String name, ApiHandler.Call own) {
         calls.put(name, new Served(workers, own));
         return asked -> {
+            boolean isTimed = !nodes.others().isEmpty() && !isUpgrading();
+            asked.parameters().withHeader(BEGUN_AT, isTimed ? Long.toString(System.currentTimeMillis()) : "");
             ApiAnswer answer = own.answer(asked);
             List<String> silent = nodes.others().stream()
                     .filter(node -> nodes.holds(node) || peers.isReachable(node))
@@ -178,11 +216,20 @@ public final class ApiForwarder {
         return out.longText(asked.parameters().encoded()).raw(asked.body()).toBytes();
     }
 
-    private static ApiRequest asked(Source in) {
+    private ApiAnswer cancel(ApiRequest asked) {
+        String query = asked.parameters().header(CANCEL);
+        cancelled.add(query);
+        vertx.setTimer(QUERY_TIMEOUT.toMillis(), timer -> cancelled.remove(query));
+        return ApiAnswer.DONE;
+    }
+
+    private ApiRequest asked(Source in) {
         int tenant = in.u32();
         List<String> path = in.list(in.u8(), Source::text);
-        String form = in.longText();
-        return new ApiRequest(tenant, path, new Parameters(form, ""), in.raw(in.remaining()));
+        Parameters parameters = new Parameters(in.longText(), "");
+        String query = parameters.header(CANCEL);
+        return new ApiRequest(
+                tenant, path, parameters, in.raw(in.remaining()), Optional.empty(), () -> cancelled.contains(query));
     }
 
     private void serve(String node, byte[] question, Consumer<byte[]> onAnswer) {

@@ -16,6 +16,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.Entries;
+import io.windlass.metrics.config.AlertingException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,18 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     /** This handler at {@code path}, with its grant in the description. */
     DescribedHandler at(DescribedPath path) {
         DescribedPath granted = path.granted(permission().grant());
-        return new DescribedHandler(isTagged && !path.method().equals("GET") ? granted.conditional() : granted, this);
+        boolean isAlwaysReal = scope == Endpoint.Scope.OPERATE
+                && !path.method().equals("GET")
+                && !path.others().contains("dry_run");
+        return new DescribedHandler(
+                isTagged && !path.method().equals("GET") ? granted.conditional() : granted,
+                isAlwaysReal ? new ApiHandler(shared, scope, bodyBytes, this::unlessDryRun, isTagged) : this);
+    }
+
+    private ApiAnswer unlessDryRun(ApiRequest asked) throws IOException {
+        return asked.parameters().all("dry_run").stream().allMatch("false"::equalsIgnoreCase)
+                ? call.answer(asked)
+                : ApiAnswer.problem(AlertCall.problem(AlertingException.invalid("this request has no dry_run")));
     }
 
     private Permission permission() {
@@ -99,7 +111,13 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
         RawParameters raw = RawParameters.of(request, bytes);
         shared.workers()
                 .run(
-                        () -> call.answer(new ApiRequest(caller.tenant(), path, raw.parse(), bytes)),
+                        () -> call.answer(new ApiRequest(
+                                caller.tenant(),
+                                path,
+                                raw.parse(),
+                                bytes,
+                                Optional.empty(),
+                                request.response()::closed)),
                         bytes.length,
                         shared.bodies().limit())
                 .onSuccess(answer -> send(request, caller, answer))

@@ -36,8 +36,8 @@ record EditedDocument(Entries entries, ApiHandler.Call read, ApiHandler.Call wri
                 return ApiAnswer.problem(Problem.of(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED)));
             }
             try {
-                return write.answer(
-                        new ApiRequest(asked.tenant(), asked.path(), asked.parameters(), asked.body(), version));
+                return write.answer(new ApiRequest(
+                        asked.tenant(), asked.path(), asked.parameters(), asked.body(), version, asked.isAbandoned()));
             } catch (Entries.Outdated changed) {
                 // Alerts change the version too, so the document may still have the tag.
             }

@@ -54,13 +54,13 @@ public final class MetricsHandlers {
             ApiHandler.Shared questions, ApiHandler.Shared writes, ApiHandler.Shared shared, Parts parts) {
         this.writes = writes;
         this.forwarder = parts.forwarder();
-        this.entries = parts.scrape().entries();
+        this.entries = parts.scrape().notes().entries();
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());
         show(parts);
         keep(parts.write(), parts.store());
-        otlp(parts.write());
+        otlp(new OtlpApi(parts.write(), parts.scrape().notes()::otlp));
         scrape(parts.scrape());
     }
 
@@ -72,12 +72,12 @@ public final class MetricsHandlers {
         ask(
                 path("GET /api/v1/query", "Evaluates an instant query")
                         .needs("query")
-                        .may("time", "timeout", "limit"),
+                        .may("time", "timeout", "limit", "lookback_delta"),
                 query::instant);
         ask(
                 path("GET /api/v1/query_range", "Evaluates a range query")
                         .needs("query", "start", "end", "step")
-                        .may("timeout", "limit"),
+                        .may("timeout", "limit", "lookback_delta"),
                 query::range);
         ask(
                 path("GET /api/v1/series", "Lists the series that match")
@@ -96,9 +96,10 @@ public final class MetricsHandlers {
     }
 
     private void show(Parts parts) {
+        var others = forwarder.toOthers("metadata", asked -> parts.query().metadata(asked, List.of()));
         get(
                 path("GET /api/v1/metadata", "Lists the metric metadata").may("metric", "limit"),
-                held("metadata", parts.query()::metadata));
+                asked -> parts.query().metadata(asked, others.apply(asked)));
         TargetsApi targets = parts.scrape().targets();
         get(
                 path("GET /api/v1/targets", "Lists the scrape targets").may("state", "scrapePool"),
@@ -157,8 +158,8 @@ public final class MetricsHandlers {
                 own(held("cardinality", own(store::cardinality))));
     }
 
-    private void otlp(RemoteWrite write) {
-        ApiHandler.Call call = forwarder.toHolder("otlp", writes.workers(), new OtlpApi(write));
+    private void otlp(OtlpApi own) {
+        ApiHandler.Call call = forwarder.toHolder("otlp", writes.workers(), own);
         for (String address : List.of("/v1/metrics", OtlpApi.OF_PROMETHEUS)) {
             add(
                     path("POST " + address, "Receives metrics by OTLP, as protobuf or JSON")

@@ -3,6 +3,8 @@ package io.windlass.metrics.api;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.ingest.ContentEncoding;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.ingest.RemoteWrite;
@@ -14,9 +16,10 @@ import io.windlass.metrics.tsdb.ProtobufBuffer;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** The endpoint of OTLP over HTTP. It answers in the format of the request. */
-record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
+record OtlpApi(RemoteWrite write, IntFunction<OtlpOptions> options) implements ApiHandler.Call {
     static final String OF_PROMETHEUS = "/api/v1/otlp/v1/metrics";
     static final String PROTOBUF = "application/x-protobuf";
 
@@ -47,11 +50,13 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
                         isJson);
             }
             byte[] message = isJson ? OtlpJson.toProtobuf(body.get(), arrival) : body.get();
-            return success(new OtlpRequest(write, asked.tenant(), arrival).store(message), isJson);
+            return success(
+                    new OtlpRequest(write, asked.tenant(), arrival, options.apply(asked.tenant())).store(message),
+                    isJson);
         } catch (WireException malformed) {
             return failure(ApiAnswer.BAD_REQUEST, malformed.getMessage(), isJson);
-        } catch (NoRoomException full) {
-            return failure(WriteApi.UNAVAILABLE, full.getMessage(), isJson);
+        } catch (NoRoomException | AlertingException passing) {
+            return failure(WriteApi.UNAVAILABLE, passing.getMessage(), isJson);
         }
     }
 

@@ -35,10 +35,13 @@ public final class PushHandlers {
     private final List<DescribedHandler> all = new ArrayList<>();
 
     /** Passes the path from the word {@code job} on as the only parameter. */
-    private record RestOfPath(String job, HttpHandler handler) implements HttpHandler {
+    private record RestOfPath(HttpHandler handler) implements HttpHandler {
         @Override
         public void open(HttpServerRequest request, List<String> path, long startNanos) {
-            handler.open(request, List.of(job + "/" + path.get(0)), startNanos);
+            handler.open(
+                    request,
+                    List.of(GroupingKey.unescaped(request.path().substring("/metrics/".length()))),
+                    startNanos);
         }
 
         @Override
@@ -84,7 +87,7 @@ public final class PushHandlers {
                     .takes(hasBody ? "text/plain" : "")
                     .answers(hasBody ? OK : ACCEPTED, "");
             DescribedHandler one = new ApiHandler(shared, Scope.WRITE, BODY_BYTES, call).at(path);
-            all.add(new DescribedHandler(one.path(), new RestOfPath(job, one.handler())));
+            all.add(new DescribedHandler(one.path(), new RestOfPath(one.handler())));
         }
     }
 

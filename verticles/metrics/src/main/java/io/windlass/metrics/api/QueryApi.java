@@ -1,6 +1,8 @@
 package io.windlass.metrics.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.config.Json;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.QueryResult;
@@ -15,6 +17,7 @@ import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -35,6 +39,7 @@ public final class QueryApi {
     /** The time that a query may take, unless it asks for less. */
     private static final long TIMEOUT_MILLIS = 120_000;
 
+    private static final int OK = 200;
     private static final int SERIES_MAX = 100_000;
     private static final String MATCH = "match[]";
 
@@ -103,7 +108,9 @@ public final class QueryApi {
     private ApiAnswer answer(ApiRequest asked, Question question) throws IOException {
         long wanted = asked.parameters().duration("timeout").orElse(TIMEOUT_MILLIS);
         long end = clock.getAsLong() + Math.min(wanted, TIMEOUT_MILLIS);
-        SampleBudget budget = room.ofRequest(asked.tenant(), () -> clock.getAsLong() > end);
+        SampleBudget budget = room.ofRequest(
+                asked.tenant(),
+                () -> clock.getAsLong() > end || asked.isAbandoned().getAsBoolean());
         try {
             return budget.run(() -> question.answer(budget)).heldBy(budget);
         } catch (IOException | RuntimeException | Error failure) {
@@ -114,7 +121,12 @@ public final class QueryApi {
 
     private Engine engine(ApiRequest asked) throws IOException {
         Optional<SampleStore> store = stores.find(asked.tenant());
-        return new Engine(store.isPresent() ? store.get() : SampleSource.EMPTY);
+        Engine engine = new Engine(store.isPresent() ? store.get() : SampleSource.EMPTY);
+        return asked.parameters()
+                .duration("lookback_delta")
+                .filter(millis -> millis > 0)
+                .map(engine::withLookback)
+                .orElse(engine);
     }
 
     ApiAnswer series(ApiRequest asked) throws IOException {
@@ -203,12 +215,25 @@ public final class QueryApi {
         return all.isEmpty() ? List.of(List.of()) : Selectors.parseAll(all, memory);
     }
 
-    ApiAnswer metadata(ApiRequest asked) throws IOException {
-        Parameters parameters = asked.parameters();
-        Map<String, MetricMetadata.Entry> all = metadata.all(asked.tenant(), parameters.first("metric"));
-        long limit = parameters.limit("limit").orElse(Integer.MAX_VALUE);
-        Map<String, List<MetricMetadata.Entry>> shown = new TreeMap<>();
-        all.keySet().stream().limit(limit).forEach(name -> shown.put(name, List.of(all.get(name))));
-        return ApiEnvelope.success(shown);
+    /** Lists the metadata of this node, joined with the answers of {@code others}: each knows what it has received. */
+    ApiAnswer metadata(ApiRequest asked, List<ApiAnswer> others) throws IOException {
+        Map<String, Set<JsonNode>> all = new TreeMap<>();
+        Function<String, Set<JsonNode>> entries =
+                name -> all.computeIfAbsent(name, first -> new TreeSet<>(Comparator.comparing(JsonNode::toString)));
+        metadata.all(asked.tenant(), asked.parameters().first("metric"))
+                .forEach((name, entry) -> entries.apply(name).add(Json.MAPPER.valueToTree(entry)));
+        for (ApiAnswer other : others) {
+            if (other.status() == OK) {
+                for (var metric : Json.MAPPER
+                        .readTree(other.body().getBytes())
+                        .path("data")
+                        .properties()) {
+                    metric.getValue().forEach(entries.apply(metric.getKey())::add);
+                }
+            }
+        }
+        long limit = asked.parameters().limit("limit").orElse(Integer.MAX_VALUE);
+        all.keySet().stream().skip(limit).toList().forEach(all::remove);
+        return ApiEnvelope.success(all);
     }
 }

@@ -10,10 +10,10 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
-import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.config.NamedPage;
 import io.windlass.metrics.config.Secrets;
+import io.windlass.metrics.config.Section;
 import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
@@ -49,8 +49,8 @@ public final class ScrapeApi {
         this.nodes = nodes;
     }
 
-    Entries entries() {
-        return notes.entries();
+    ScrapeNotes notes() {
+        return notes;
     }
 
     TargetsApi targets() {
@@ -64,8 +64,9 @@ public final class ScrapeApi {
         }
         ScrapeJob job = ScrapeJob.read(name, ScrapeJob.sent(asked.body()), Matchers.limit());
         job.config().refuseUnsupported();
-        if (!scrapes.mayNameFiles(asked.tenant(), job)) {
-            return ApiAnswer.problem(Gate.forbidden(Scrapes.NO_FILES));
+        Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
+        if (refusal.isPresent()) {
+            return ApiAnswer.problem(Gate.forbidden(refusal.get()));
         }
         if (Urls.hasMask(job.config().node().path("http").asText())) {
             throw QueryException.badData(Urls.maskRefusal("http"));
@@ -129,9 +130,12 @@ public final class ScrapeApi {
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
-        if (!config.jobs().stream().allMatch(job -> scrapes.mayNameFiles(asked.tenant(), job))) {
-            String members = String.join(", ", config.file().fileMembers());
-            return ApiAnswer.problem(Gate.forbidden(members + ": " + Scrapes.NO_FILES));
+        config.file().refuseNewer(nodes.api().lacks(4) && !isSet(asked, "skip_unsupported"));
+        for (ScrapeJob job : config.jobs()) {
+            Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
+            if (refusal.isPresent()) {
+                return ApiAnswer.problem(Gate.forbidden("the job " + job.name() + ": " + refusal.get()));
+            }
         }
         ScrapeJob.checkTargets(config.jobs());
         Map<String, String> texts = notes.all(asked.tenant());
@@ -149,11 +153,7 @@ public final class ScrapeApi {
     }
 
     private static boolean isSet(ApiRequest asked, String name) {
-        List<String> values = asked.parameters().all(name);
-        if (!List.of("true", "false").containsAll(values)) {
-            throw QueryException.badData("the parameter " + name + " has to be true or false");
-        }
-        return values.contains("true");
+        return Section.flag(name, asked.parameters().all(name), false);
     }
 
     ApiAnswer getFile(ApiRequest asked) throws IOException {

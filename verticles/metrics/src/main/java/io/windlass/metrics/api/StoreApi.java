@@ -10,10 +10,10 @@ import io.windlass.metrics.tsdb.Cardinality;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
+import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** Answers requests about the store as a whole. Used by workers. */
 public final class StoreApi {
@@ -44,14 +44,14 @@ public final class StoreApi {
 
     /** The call that sets a retention on the log. */
     ApiHandler.Call putRetention(ApiForwarder nodes) {
-        Consumer<ApiRequest> announce = nodes.toOthers("follow retention", this::retention);
+        var announce = nodes.toOthers("follow retention", this::retention);
         return asked -> {
             // The log is read for the tenants that have a store here.
             stores.of(asked.tenant());
             shared.load();
             Retention next = wanted(asked);
             shared.set(asked.tenant(), next);
-            announce.accept(asked);
+            var unused = announce.apply(asked);
             return described(next);
         };
     }
@@ -131,8 +131,16 @@ public final class StoreApi {
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
         SampleStore store = stores.of(asked.tenant());
-        for (List<Matcher> matchers : QueryApi.selectors(parameters, bytes -> {})) {
-            store.delete(matchers, from, to);
+        List<List<Matcher>> selectors = QueryApi.selectors(parameters, bytes -> {});
+        String at = parameters.header(ApiForwarder.BEGUN_AT);
+        for (int i = 0; i < selectors.size(); i++) {
+            if (at.isEmpty()) {
+                store.delete(selectors.get(i), from, to);
+            } else {
+                store.catchUp()
+                        .delete(new Tombstone(
+                                Long.parseLong(at), parameters.all("match[]").get(i), from, to));
+            }
         }
         metadata.makeRoom(asked.tenant());
         return ApiAnswer.DONE;

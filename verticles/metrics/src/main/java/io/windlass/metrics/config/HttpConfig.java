@@ -41,7 +41,7 @@ public final class HttpConfig {
 
     /**
      * Reads the members of an HTTP client. A scrape job has others beside them, so the caller
-     * {@link Section#end ends} the section, and refuses {@link Section#fileMembers} of a tenant
+     * {@link Section#end ends} the section, and refuses {@link Section#files} of a tenant
      * other than 0.
      */
     public static HttpOptions read(Section config) {

@@ -3,6 +3,7 @@ package io.windlass.metrics.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ public final class Section {
     private static final class Notes {
         private final List<String> warnings = new ArrayList<>();
         private final List<String> unsupported = new ArrayList<>();
-        private final List<String> files = new ArrayList<>();
+        private final Map<String, String> files = new LinkedHashMap<>();
+        private boolean hasNewer;
         private final List<Map.Entry<ObjectNode, String>> ignored = new ArrayList<>();
     }
 
@@ -106,12 +108,28 @@ public final class Section {
         return value.asText("");
     }
 
-    /** A boolean in the spellings of YAML 1.1. */
     public boolean flag(String name, boolean usual) {
-        return switch (text(name).orElse("" + usual).toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "on", "y" -> true;
-            case "false", "no", "off", "n" -> false;
-            default -> throw invalid(name, "it has to be true or false");
+        return text(name)
+                .map(word -> truth(word).orElseThrow(() -> invalid(name, "it has to be true or false")))
+                .orElse(usual);
+    }
+
+    /** A flag among the parameters of a request; it is set if one of its values says so. */
+    public static boolean flag(String name, List<String> values, boolean usual) {
+        return values.stream()
+                .map(word -> truth(word)
+                        .orElseThrow(
+                                () -> AlertingException.invalid("the parameter " + name + " has to be true or false")))
+                .reduce(Boolean::logicalOr)
+                .orElse(usual);
+    }
+
+    /** A boolean in the spellings of YAML 1.1 and of Go. */
+    private static Optional<Boolean> truth(String word) {
+        return switch (word.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on", "y", "t", "1" -> Optional.of(true);
+            case "false", "no", "off", "n", "f", "0" -> Optional.of(false);
+            default -> Optional.empty();
         };
     }
 
@@ -172,7 +190,7 @@ public final class Section {
         if (!file.startsWith("/") || file.indexOf('\0') >= 0) {
             throw invalid(name, "it has to be an absolute path on the node");
         }
-        note(notes.files, path(name));
+        notes.files.putIfAbsent(file, path(name));
         return file;
     }
 
@@ -236,8 +254,20 @@ public final class Section {
         }
     }
 
-    /** The paths of the members that name files of the node, which only tenant 0 may do. */
-    public List<String> fileMembers() {
-        return List.copyOf(notes.files);
+    /** The files of the node that the whole file names, each with the path of its member. */
+    public Map<String, String> files() {
+        return new LinkedHashMap<>(notes.files);
+    }
+
+    /** Notes a member that a node of format 3 would leave out. */
+    public void noteNewer() {
+        notes.hasNewer = true;
+    }
+
+    /** Throws if the file has such a member, and the cluster such a node. */
+    public void refuseNewer(boolean isUpgrading) {
+        if (isUpgrading && notes.hasNewer) {
+            throw AlertingException.unavailable(FormatFeature.TOO_NEW.detail());
+        }
     }
 }

@@ -83,6 +83,11 @@ public final class RemoteWrite {
     /** The samples that were refused for good, and the reason if there are any. */
     public record Refused(int samples, Optional<String> reason) {}
 
+    /** Counts data points that have not become samples. */
+    public void countRefused(long points) {
+        refused.add(points);
+    }
+
     /** Keeps the description of a metric. */
     public void describe(int tenant, String metric, MetricMetadata.Entry entry) {
         metadata.put(tenant, metric, entry);

@@ -15,9 +15,10 @@ record Context(
         Grid grid,
         Columns columns,
         Remarks remarks,
-        NativeHistograms histograms) {
+        NativeHistograms histograms,
+        long lookbackMillis) {
 
-    /** The lookback: a selector ignores samples older than this. */
+    /** The default lookback: a selector ignores samples older than this. */
     static final long LOOKBACK_MILLIS = 300_000;
 
     /** The default step of a subquery. */
@@ -26,6 +27,6 @@ record Context(
     /** The same query over a store that has only {@code series}. */
     Context over(Series series) {
         SampleSource one = (matchers, from, to, same, reader) -> reader.accept(series);
-        return new Context(one, budget, grid, columns, remarks, histograms);
+        return new Context(one, budget, grid, columns, remarks, histograms, lookbackMillis);
     }
 }

@@ -22,6 +22,7 @@ public final class Engine {
 
     private final SampleSource source;
     private final boolean experimental;
+    private final long lookbackMillis;
 
     public Engine(SampleSource source) {
         this(source, false);
@@ -35,8 +36,18 @@ public final class Engine {
      *     them
      */
     Engine(SampleSource source, boolean experimental) {
+        this(source, experimental, Context.LOOKBACK_MILLIS);
+    }
+
+    private Engine(SampleSource source, boolean experimental, long lookbackMillis) {
+        this.lookbackMillis = lookbackMillis;
         this.source = source;
         this.experimental = experimental;
+    }
+
+    /** An engine whose selectors ignore samples older than {@code millis}. */
+    public Engine withLookback(long millis) {
+        return new Engine(source, experimental, millis);
     }
 
     /**
@@ -110,7 +121,7 @@ public final class Engine {
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
         Columns columns = new Columns(experimental);
         NativeHistograms histograms = new NativeHistograms(budget, remarks);
-        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms), grid);
+        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms, lookbackMillis), grid);
     }
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {

@@ -71,7 +71,7 @@ final class Evaluator {
      * @param keepsHistograms whether {@code reader} goes on to use their native histograms
      */
     private void each(Expression vector, boolean keepsHistograms, Consumer<Column> reader) {
-        Optional<Expression.Range> range = Selection.soleRange(vector);
+        Optional<Expression.Range> range = selection.soleRange(vector);
         if (range.isEmpty()) {
             ((Value.Vector) evaluate(vector)).columns().forEach(reader);
             return;

@@ -37,7 +37,7 @@ final class Selection {
     List<Column> latest(Expression.Selector selector, Grid grid, boolean times) {
         Grid seen = selector.timing().of(grid, context.grid());
         List<Column> columns = new ArrayList<>();
-        select(selector, Context.LOOKBACK_MILLIS, seen, RollupFill.Shape.VALUES, series -> {
+        select(selector, context.lookbackMillis(), seen, RollupFill.Shape.VALUES, series -> {
             Column column = new Column(series.labels(), latest(series.times(), series.values(), seen, times));
             if (!column.isEmpty()) {
                 context.budget().takeColumn(column.labels(), grid.count());
@@ -48,7 +48,7 @@ final class Selection {
         return columns;
     }
 
-    private static double[] latest(long[] times, double[] values, Grid seen, boolean wantsTimes) {
+    private double[] latest(long[] times, double[] values, Grid seen, boolean wantsTimes) {
         double[] results = new double[seen.count()];
         int next = 0;
         for (int i = 0; i < results.length; i++) {
@@ -56,7 +56,7 @@ final class Selection {
             while (next < times.length && times[next] <= time) {
                 next++;
             }
-            boolean there = next > 0 && times[next - 1] > time - Context.LOOKBACK_MILLIS;
+            boolean there = next > 0 && times[next - 1] > time - context.lookbackMillis();
             double value = there ? values[next - 1] : Column.ABSENT;
             boolean asTime = wantsTimes && Column.isPresent(value);
             results[i] = asTime ? times[next - 1] / 1000.0 : value;
@@ -106,9 +106,9 @@ final class Selection {
      * The range that {@code vector} reads, if each of its columns follows from one stored series
      * alone. Series of several metrics do not: they may be merged when their names are dropped.
      */
-    static Optional<Expression.Range> soleRange(Expression vector) {
+    Optional<Expression.Range> soleRange(Expression vector) {
         if (vector instanceof Expression.Selector selector) {
-            return Optional.of(new Expression.Range(selector, Context.LOOKBACK_MILLIS, selector.start()));
+            return Optional.of(new Expression.Range(selector, context.lookbackMillis(), selector.start()));
         }
         if (vector instanceof Expression.Range range) {
             return Optional.of(range);

@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  *   added    0 u8 | start u64 | number u64 | tenant u32 | samples     none: a sign of life
- *   wanted   1 u8 | place
+ *   wanted   1 u8 | place | 1 u8 if the sender reads tombstones
  *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
  *            is on an empty disk u8
@@ -256,7 +256,7 @@ public final class SampleReplication {
         // A question to a node that is away would be repeated only after a while.
         if (link.isReachable(node)) {
             of(node, PeerSamples::question)
-                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)))
+                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)).u8(1))
                     .ifPresent(wanted -> link.send(node, List.of(wanted.toBytes())));
         }
     }
@@ -266,7 +266,8 @@ public final class SampleReplication {
         Source in = new Source(message);
         switch (in.u8()) {
             case ADDED -> added(node, in);
-            case WANTED -> link.send(node, List.of(page(Place.read(in)).toBytes()));
+            case WANTED ->
+                link.send(node, List.of(page(Place.read(in), in.remaining() > 0).toBytes()));
             case PAGE -> found(node, in);
             case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
             default -> {
@@ -296,7 +297,7 @@ public final class SampleReplication {
         }
     }
 
-    private Sink page(Place wanted) throws IOException {
+    private Sink page(Place wanted, boolean hasTombstones) throws IOException {
         Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE));
         List<Integer> left =
                 stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();
@@ -305,7 +306,7 @@ public final class SampleReplication {
         }
         int tenant = left.get(0);
         Cursor cursor = tenant == wanted.tenant() ? wanted.cursor() : Cursor.FIRST;
-        StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor);
+        StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor, hasTombstones);
         Place after = left.size() == 1 ? Place.END : new Place(wanted.fromMillis(), left.get(1), Cursor.FIRST);
         Place next = page.next()
                 .map(at -> new Place(wanted.fromMillis(), tenant, at))

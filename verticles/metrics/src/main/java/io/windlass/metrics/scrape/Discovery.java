@@ -2,7 +2,6 @@ package io.windlass.metrics.scrape;
 
 import io.vertx.core.Future;
 import io.windlass.base.wire.Urls;
-import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.scrape.job.TargetGroup;
 import io.windlass.metrics.scrape.job.TargetSource;
@@ -83,10 +82,10 @@ final class Discovery {
                     .map(groups ->
                             groups.isEmpty() ? Found.NOTHING.failed(name.name() + ": no records") : Found.of(groups));
         }
-        if (client.as(tenant) != Principal.OWNER) {
-            return Future.failedFuture(Scrapes.NO_FILES);
-        }
-        return around.vertx().executeBlocking(() -> files((TargetSource.LocalFiles) source, before, arrival), false);
+
+        return around.vertx()
+                .executeBlocking(
+                        () -> files(client.as(tenant), (TargetSource.LocalFiles) source, before, arrival), false);
     }
 
     private Future<Found> listed(byte[] bytes, String url) {
@@ -97,13 +96,15 @@ final class Discovery {
     }
 
     /** A file that cannot be read keeps its targets, and costs no other file its own. */
-    private static Found files(TargetSource.LocalFiles source, Found before, Arrival arrival) throws IOException {
+    private Found files(int tenant, TargetSource.LocalFiles source, Found before, Arrival arrival) throws IOException {
+        check(tenant, source.path());
         Map<String, Part> parts = new TreeMap<>();
         List<Path> files = source.isPattern() ? matching(source) : List.of(Path.of(source.path()));
         String error = files.isEmpty() ? source.path() + ": no file matches" : "";
         for (Path file : files) {
             Part old = before.parts().getOrDefault(file.toString(), new Part("", List.of()));
             try {
+                check(tenant, file.toString());
                 parts.put(file.toString(), file(file, old, arrival));
             } catch (IOException unreadable) {
                 parts.put(file.toString(), old);
@@ -114,6 +115,12 @@ final class Discovery {
             }
         }
         return new Found(parts, error);
+    }
+
+    private void check(int tenant, String file) {
+        client.files.refusal(tenant, file).ifPresent(why -> {
+            throw QueryException.badData(why);
+        });
     }
 
     /** The YAML parser quotes the text, which a client may not read. */

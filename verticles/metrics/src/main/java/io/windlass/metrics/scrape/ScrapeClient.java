@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.edge.node.outbound.ReadableFiles;
 import io.windlass.edge.node.outbound.ResponseBody;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.endpoint.Principal;
@@ -32,6 +33,8 @@ public final class ScrapeClient {
     private static final long LIST_MILLIS = 30_000;
     private static final double MILLIS = 1_000;
 
+    final ReadableFiles files;
+
     private final ScrapeConnections connections;
     private final boolean isLegacy;
 
@@ -43,6 +46,7 @@ public final class ScrapeClient {
      */
     public ScrapeClient(Vertx vertx, Context context, EgressSettings settings, boolean isLegacy) {
         this.isLegacy = isLegacy;
+        this.files = settings.files();
         this.connections = new ScrapeConnections(vertx, context, settings);
     }
 

@@ -1,22 +1,21 @@
 package io.windlass.metrics.scrape;
 
-import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import io.windlass.metrics.scrape.job.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /**
  * The targets that this node scrapes: itself, and those of all jobs as long as it leads. Any thread
  * but event loops.
  */
 public final class Scrapes {
-    /** The reason why a job of another tenant names no file. */
-    public static final String NO_FILES = "only tenant 0 may name files of the host: use http, and give secrets inline";
 
     static final int TARGETS_MAX = 10_000;
 
@@ -30,15 +29,15 @@ public final class Scrapes {
         this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX));
     }
 
-    /** Whether {@code tenant} may name the files of this host that {@code job} has. */
-    public boolean mayNameFiles(int tenant, ScrapeJob job) {
-        return mayNameSecretFiles(tenant, job)
-                && (shared.client().as(tenant) == Principal.OWNER || !job.discoversInFiles());
-    }
-
-    /** Such a file is sent to the target, so old data directories make no exception. */
-    static boolean mayNameSecretFiles(int tenant, ScrapeJob job) {
-        return tenant == Principal.OWNER || !job.hasSecretFiles();
+    /** The reason why {@code tenant} may not name the files that {@code job} has. */
+    public Optional<String> fileRefusal(int tenant, ScrapeJob job) {
+        ScrapeClient client = shared.client();
+        // A secret is sent to the target, so old data directories make no exception for other tenants.
+        return Stream.concat(
+                        job.secretFiles().map(file -> client.files.refusal(tenant, file)),
+                        job.targetFiles().map(file -> client.files.refusal(client.as(tenant), file)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Scrapes a target that no job has, until the node stops. */

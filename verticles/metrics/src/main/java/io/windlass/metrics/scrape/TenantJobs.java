@@ -85,11 +85,7 @@ final class TenantJobs {
             List<ScrapeJob> jobs = name.equals(ScrapeNotes.FILE)
                     ? PrometheusConfig.read(tree, memory::take).jobs()
                     : List.of(ScrapeJob.read(name, tree, memory::take));
-            for (ScrapeJob job : jobs) {
-                if (!Scrapes.mayNameSecretFiles(tenant, job)) {
-                    throw QueryException.badData(Scrapes.NO_FILES);
-                }
-            }
+
             return new Parsed(text, jobs, memory, "", 0);
         } catch (QueryException | WireException | NoRoomException refused) {
             memory.close();

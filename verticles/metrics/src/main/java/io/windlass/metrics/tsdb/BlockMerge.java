@@ -118,7 +118,7 @@ final class BlockMerge {
             }
         }
         flush(id, kind, writer);
-        writer.add(id, erasure.series().get(id) ? erased(rollups) : rollups);
+        writer.add(id, erasure.series().get(id) ? erased(rollups, erasure, name.resolution()) : rollups);
     }
 
     private void flush(int id, Downsampling.Kind kind, BlockWriter writer) throws IOException {
@@ -163,9 +163,9 @@ final class BlockMerge {
     }
 
     /** Leaves out the erased samples, and the totals that may count any of them. */
-    private SampleList erased(SampleList all) {
+    static SampleList erased(SampleList all, Erasure erasure, Resolution resolution) {
         SampleList rest = new SampleList(0);
-        long millis = name.resolution().millis();
+        long millis = Math.max(1, resolution.millis());
         for (int from = 0; from < all.size(); ) {
             RollupInterval interval = RollupInterval.at(all, from, millis);
             boolean isPooled = interval.isPooled();

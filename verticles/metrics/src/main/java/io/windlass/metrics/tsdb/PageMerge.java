@@ -3,13 +3,19 @@ package io.windlass.metrics.tsdb;
 import io.windlass.base.wire.Source;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.tsdb.BlockMerge.Erasure;
 import io.windlass.metrics.tsdb.block.Resolution;
 import io.windlass.metrics.tsdb.chunk.ChunkCursor;
 import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Takes from one {@link StorePage} the samples that a store lacks, and the rollups of the intervals
@@ -30,22 +36,29 @@ final class PageMerge {
         this.raw = raw;
     }
 
-    /** Reads a page from its day on. */
-    void merge(Source page, StoreHead head) throws IOException {
+    /** Reads a page from its day on, without the samples of the deletions that its sender has missed. */
+    void merge(Source page, StoreHead head, Set<Tombstone> missed) throws IOException {
         long day = page.u64();
         Resolution sent = Resolution.of(page.text()).orElseThrow();
         long interval = Math.max(sent.millis(), reader.resolution(day).millis());
         isRollup = sent != Resolution.RAW;
+        Map<Labels, SampleList> all = new LinkedHashMap<>();
         while (page.remaining() > 0) {
             byte[] key = page.raw(page.u32());
             SampleList theirs = new SampleList(0);
             new ChunkCursor(ByteBuffer.wrap(page.raw(page.u32())))
                     .readAll(Long.MIN_VALUE, Long.MAX_VALUE, new SampleBudget(Long.MAX_VALUE), theirs);
-            merge(
-                    new SeriesKey(key, 0, key.length).labels(),
-                    theirs,
-                    interval == 0 ? Resolution.MINUTE.millis() : interval);
+            all.put(new SeriesKey(key, 0, key.length).labels(), theirs);
         }
+        for (Tombstone one : missed) {
+            List<Matcher> matchers = one.matchers();
+            Erasure range = new Erasure(new BitSet(), one.fromMillis(), one.toMillis());
+            all.replaceAll((labels, samples) -> matchers.stream().allMatch(each -> each.matches(labels))
+                    ? BlockMerge.erased(samples, range, sent)
+                    : samples);
+        }
+        all.values().removeIf(samples -> samples.size() == 0);
+        all.forEach((labels, theirs) -> merge(labels, theirs, interval == 0 ? Resolution.MINUTE.millis() : interval));
         if (!rollups.isEmpty()) {
             head.adopt(day, sent, rollups);
         }

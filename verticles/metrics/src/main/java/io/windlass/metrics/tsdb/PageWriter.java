@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Writes one {@link StorePage}. It selects samples by the time of their arrival, which the head and
@@ -41,7 +42,8 @@ final class PageWriter {
     }
 
     /** Writes the page at {@code start}; {@code changed} is its day, or empty if none is left. */
-    StorePage write(StorePage.Cursor start, Optional<Long> changed, RetentionFile retention) throws IOException {
+    StorePage write(StorePage.Cursor start, Optional<Long> changed, RetentionFile retention, Set<Tombstone> applied)
+            throws IOException {
         long day = changed.orElse(0L);
         cursor = day == start.day() ? start : new StorePage.Cursor(day, 0, 0);
         if (changed.isPresent()) {
@@ -54,9 +56,14 @@ final class PageWriter {
         }
         Optional<Retention> chosen = retention.chosen();
         int flags = retention.usual().equals(Retention.RELEASED) ? StorePage.RELEASED : 0;
+        flags |= applied.isEmpty() ? 0 : StorePage.TOMBSTONES;
         Sink page = new Sink(entries.length() + Long.SIZE);
         page.u8(chosen.isPresent() ? flags | StorePage.CHOSEN : flags);
         chosen.ifPresent(set -> page.u32(set.rawDays()).u32(set.minuteDays()).u32(set.hourDays()));
+        if (!applied.isEmpty()) {
+            page.u32(applied.size());
+            applied.forEach(one -> page.raw(one.toBytes()));
+        }
         page.u64(day).text(reader.resolution(day).ending()).raw(entries.toBytes());
         return new StorePage(page.toBytes(), changed.map(found -> cursor));
     }

@@ -59,10 +59,19 @@ public final class SampleBatch {
      * @throws WireException if they are not in that form
      */
     public void series(byte[] bytes, int offset, int length) {
+        StoredSeries previous = current.orElse(null);
+        StoredSeries expected = previous == null ? null : previous.successor;
+        if (expected != null && !expected.isGone && expected.key.isAt(bytes, offset, length)) {
+            current = Optional.of(expected);
+            return;
+        }
         SeriesKey key = new SeriesKey(bytes, offset, length);
         current = store.find(key);
         if (current.isEmpty()) {
             series(key.labels());
+        }
+        if (previous != null) {
+            previous.successor = current.orElse(null);
         }
     }
 

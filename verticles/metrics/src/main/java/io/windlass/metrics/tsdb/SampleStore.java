@@ -42,6 +42,7 @@ public final class SampleStore implements SampleSource, Closeable {
     private final StoreHead head;
     private final Compactor keeping;
     private final StoreReader reader;
+    private final StoreCatchUp catchUp;
     private volatile Consumer<SampleBatch> hearer = batch -> {};
     private long cleanedOn;
 
@@ -81,6 +82,7 @@ public final class SampleStore implements SampleSource, Closeable {
         }
         this.keeping = new Compactor(blocks, catalog::kinds, Compactor.JOINED_BYTES_MAX);
         this.reader = new StoreReader(lock, catalog, blocks);
+        this.catchUp = new StoreCatchUp(directory, this, retention, reader, catalog, head, room);
         room.opened(head);
     }
 
@@ -148,7 +150,7 @@ public final class SampleStore implements SampleSource, Closeable {
     }
 
     /**
-     * Adds the samples of a batch; they are in files after the next {@link #write}.
+     * Adds the samples of a batch; they are written when it returns, and synced by the next {@link #write}.
      *
      * @throws NoRoomException if the disk or the memory takes no more; some may have been added
      */
@@ -195,6 +197,7 @@ public final class SampleStore implements SampleSource, Closeable {
                 }
             }
         }
+        head.commit(isOwn);
         int repeated = all - outside - refused - batch.size();
         room.refused.add(refused + batch.refused());
         return new SampleBatch.Outcome(batch.size(), repeated, outside, refused + batch.refused());
@@ -245,6 +248,9 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** Replaces a damaged file by what memory and its sound parts have. */
     public void repair(String name) throws IOException {
+        if (name.equals("tombstones")) {
+            catchUp.salvage();
+        }
         synchronized (keeping) {
             switch (name.substring(name.indexOf('.') + 1)) {
                 case "head" -> seal();
@@ -337,7 +343,7 @@ public final class SampleStore implements SampleSource, Closeable {
     }
 
     public StoreCatchUp catchUp() {
-        return new StoreCatchUp(this, retention, reader, catalog, head, room);
+        return catchUp;
     }
 
     /** The time of the newest sample, or up to a day before it; 0 if there is none. */

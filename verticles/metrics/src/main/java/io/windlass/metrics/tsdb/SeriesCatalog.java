@@ -242,6 +242,7 @@ final class SeriesCatalog implements Closeable {
         gone.forEach(series -> mark(series, true));
         index.remove(gone);
         for (StoredSeries series : index.unordered()) {
+            series.successor = null;
             if (!series.parts.isEmpty()) {
                 series.parts.values().removeIf(part -> part.isGone);
             }

@@ -39,7 +39,7 @@ final class SeriesFile implements Closeable {
         }
     }
 
-    private static byte[] rest(ByteBuffer record) {
+    static byte[] rest(ByteBuffer record) {
         byte[] bytes = new byte[record.remaining()];
         record.get(bytes);
         return bytes;

@@ -98,9 +98,11 @@ final class SeriesKey {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof SeriesKey key
-                && hash == key.hash
-                && Arrays.equals(bytes, offset, offset + length, key.bytes, key.offset, key.offset + key.length);
+        return other instanceof SeriesKey key && hash == key.hash && isAt(key.bytes, key.offset, key.length);
+    }
+
+    boolean isAt(byte[] message, int start, int count) {
+        return Arrays.equals(bytes, offset, offset + length, message, start, start + count);
     }
 
     @Override

@@ -1,15 +1,34 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Source;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.tsdb.block.RecordFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.NavigableSet;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Both sides of a catch-up between the stores of one tenant on two nodes. Thread-safe. */
+/**
+ * Both sides of a catch-up between the stores of one tenant on two nodes. Thread-safe.
+ *
+ * <p>A page has the tombstones of its sender. The receiver applies to its store those that it lacks, and to the page
+ * those that the sender lacks. So deleted samples never return, and a range can be filled again after its deletion.
+ */
 public final class StoreCatchUp {
     private static final int PAGE_SAMPLES = 250_000;
 
     /** The memory of a sample on either side, in a page that has twice its share of them. */
     private static final int SAMPLE_BYTES = 200;
 
+    /** The newest tombstones of this size are kept: about 2,000. */
+    private static final int TOMBSTONE_BYTES = 1 << 17;
+
+    private final Path file;
     private final SampleStore store;
     private final RetentionFile retention;
     private final StoreReader reader;
@@ -18,12 +37,14 @@ public final class StoreCatchUp {
     private final SampleRoom room;
 
     StoreCatchUp(
+            Path directory,
             SampleStore store,
             RetentionFile retention,
             StoreReader reader,
             SeriesCatalog catalog,
             StoreHead head,
             SampleRoom room) {
+        this.file = directory.resolve("tombstones");
         this.store = store;
         this.retention = retention;
         this.reader = reader;
@@ -32,11 +53,76 @@ public final class StoreCatchUp {
         this.room = room;
     }
 
-    /** Reads a page of the samples that have arrived from {@code sinceMillis} on, and of others. */
-    public StorePage read(long sinceMillis, StorePage.Cursor cursor) throws IOException {
+    /** Deletes samples, and keeps a tombstone that spares those of later times. */
+    public synchronized void delete(Tombstone asked) throws IOException {
+        long newest = Math.max(asked.atMillis(), newest(asked).orElse(0));
+        store.delete(asked.matchers(), asked.fromMillis(), asked.toMillis());
+        save(tombstones(List.of(new Tombstone(
+                asked.atMillis(), asked.selector(), asked.fromMillis(), Math.min(newest, asked.toMillis())))));
+    }
+
+    /** The time of the newest sample in memory of a tombstone's series; empty if the store has no such series. */
+    private OptionalLong newest(Tombstone of) throws IOException {
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        try (SelectedSeries selected =
+                catalog.select(of.matchers(), of.fromMillis(), 0, new SampleBudget(Long.MAX_VALUE))) {
+            selected.forEach(series -> times.accept(series.last));
+        }
+        return times.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(times.getMax());
+    }
+
+    /** The newest among the tombstones of the file and {@code more}. */
+    private Set<Tombstone> tombstones(List<Tombstone> more) throws IOException {
+        NavigableSet<Tombstone> all = new TreeSet<>(Tombstone.ORDER);
+        if (Files.exists(file)) {
+            RecordFile.read(file, (record, place) -> all.add(Tombstone.read(new Source(SeriesFile.rest(record)))));
+        }
+        more.stream().filter(one -> one.toBytes().length <= TOMBSTONE_BYTES).forEach(all::add);
+        Set<Tombstone> newest = new TreeSet<>(Tombstone.ORDER);
+        for (int bytes = 0; bytes < TOMBSTONE_BYTES && !all.isEmpty(); ) {
+            bytes += all.first().toBytes().length;
+            newest.add(all.pollFirst());
+        }
+        return newest;
+    }
+
+    private void save(Set<Tombstone> all) throws IOException {
+        RecordFile.replace(file, next -> all.stream().map(Tombstone::toBytes).forEach(one -> next.add(one, one.length)))
+                .close();
+        RecordFile.forceName(file);
+    }
+
+    /** Writes the sound tombstones again. */
+    synchronized void salvage() throws IOException {
+        save(tombstones(List.of()));
+    }
+
+    /** Applies the tombstones that are new here, and returns those that their sender lacks. */
+    private Set<Tombstone> exchange(List<Tombstone> theirs) throws IOException {
+        Set<Tombstone> known = tombstones(List.of());
+        Set<Tombstone> all = tombstones(theirs);
+        for (Tombstone one : all) {
+            if (!known.contains(one) && newest(one).isPresent()) {
+                store.delete(one.matchers(), one.fromMillis(), one.toMillis());
+            }
+        }
+        if (!known.containsAll(all)) {
+            save(all);
+        }
+        theirs.forEach(all::remove);
+        return all;
+    }
+
+    /**
+     * Reads a page of the samples that have arrived from {@code sinceMillis} on, and of others.
+     *
+     * @param hasTombstones false for a node of format 3
+     */
+    public StorePage read(long sinceMillis, StorePage.Cursor cursor, boolean hasTombstones) throws IOException {
+        Set<Tombstone> applied = hasTombstones ? tombstones(List.of()) : Set.of();
         long samplesMax = Math.min(PAGE_SAMPLES, room.arriving().limit() / SAMPLE_BYTES);
         return new PageWriter(reader, catalog, sinceMillis, samplesMax)
-                .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention);
+                .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention, applied);
     }
 
     /**
@@ -46,7 +132,7 @@ public final class StoreCatchUp {
      * @param isAuthority whether the sender's retention replaces one that was set here
      * @throws NoRoomException if the disk or the memory takes no more
      */
-    public void merge(Source page, boolean isNew, boolean isAuthority) throws IOException {
+    public synchronized void merge(Source page, boolean isNew, boolean isAuthority) throws IOException {
         int flags = page.u8();
         if (isNew && (flags & StorePage.RELEASED) != 0) {
             retention.usual(Retention.RELEASED);
@@ -57,10 +143,12 @@ public final class StoreCatchUp {
                 store.retention(theirs);
             }
         }
+        Set<Tombstone> missed =
+                exchange(page.list((flags & StorePage.TOMBSTONES) == 0 ? 0 : page.u32(), Tombstone::read));
         store.checkRoom();
         try (Arrival memory = room.arrivalOfCopies()) {
             SampleBatch raw = store.batch(memory);
-            new PageMerge(reader, catalog, raw).merge(page, head);
+            new PageMerge(reader, catalog, raw).merge(page, head, missed);
             store.addCopies(raw);
         }
         if (catalog.isOverMemory()) {

@@ -148,16 +148,8 @@ final class StoreHead implements Closeable {
      * @throws NoRoomException if the disk does not take the log
      */
     boolean add(StoredSeries series, long time, double value, boolean isOwn) {
-        if (log.waiting() + catalog.file().waiting() > WAITING_BYTES && logFailure.isEmpty()) {
-            try {
-                flush();
-            } catch (IOException failure) {
-                logFailure = Optional.of(SampleRoom.refusal(failure));
-            }
-        }
-        Optional<String> failure = logFailure;
-        if (failure.isPresent() && !isOwn) {
-            throw NoRoomException.disk(failure.get());
+        if (log.waiting() > WAITING_BYTES) {
+            commit(isOwn);
         }
         boolean isNew = keep(series, time, value);
         if (isNew && log.waiting() <= 2 * WAITING_BYTES) {
@@ -179,6 +171,26 @@ final class StoreHead implements Closeable {
             days.add(lastDay);
         }
         return isNew;
+    }
+
+    /**
+     * Hands the waiting samples of all requests to the operating system, so that they outlast the process.
+     *
+     * @throws NoRoomException if the disk does not take them, unless {@code isOwn}
+     */
+    void commit(boolean isOwn) {
+        Optional<String> failure = logFailure;
+        try {
+            if (failure.isEmpty()) {
+                flush();
+            }
+        } catch (IOException full) {
+            failure = Optional.of(SampleRoom.refusal(full));
+            logFailure = failure;
+        }
+        if (failure.isPresent() && !isOwn) {
+            throw NoRoomException.disk(failure.get());
+        }
     }
 
     private void flush() throws IOException {

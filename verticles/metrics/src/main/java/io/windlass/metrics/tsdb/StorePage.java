@@ -6,7 +6,7 @@ import java.util.Optional;
  * Samples of one day on their way to a node that catches up.
  *
  * <pre>
- *   page        retention | day i64 | resolution as text | entries
+ *   page        retention | if flagged: count u32, {@link Tombstone}s | day i64 | resolution as text | entries
  *   retention   flags u8 | if one was chosen: raw days u32 | minute days u32 | hour days u32
  *   entry       length u32 | {@link SeriesKey} | length u32 | {@link Chunk}s
  * </pre>
@@ -19,6 +19,9 @@ public record StorePage(byte[] bytes, Optional<Cursor> next) {
 
     /** The flag of a store whose default is {@link Retention#RELEASED}. */
     static final int RELEASED = 2;
+
+    /** The flag of a page with tombstones. */
+    static final int TOMBSTONES = 4;
 
     /**
      * The start of a page. Days come newest first, since alerts and dashboards need those.

@@ -39,6 +39,9 @@ final class StoredSeries {
     /** The series of its native histograms' parts by their names, as far as they are known. */
     volatile Map<String, StoredSeries> parts = Map.of();
 
+    /** The series that followed it in the last request, or null. Senders repeat their order. A hint without a lock. */
+    StoredSeries successor;
+
     StoredSeries(int id, SeriesKey key, Labels labels) {
         this.id = id;
         this.key = key;

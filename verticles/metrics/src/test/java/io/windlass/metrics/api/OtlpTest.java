@@ -16,6 +16,9 @@ import io.opentelemetry.sdk.metrics.View;
 import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import io.opentelemetry.sdk.resources.Resource;
 import io.vertx.core.json.JsonObject;
+import io.windlass.metrics.config.OtlpOptions;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.StoredValues;
@@ -62,6 +65,7 @@ class OtlpTest {
 
     private SampleStores stores;
     private StoredValues stored;
+    private OtlpOptions options = OtlpOptions.USUAL;
 
     @BeforeEach
     void open() {
@@ -77,7 +81,8 @@ class OtlpTest {
     private ApiAnswer send(String type, String encoding, byte[] body) throws IOException {
         Parameters headers =
                 new Parameters("", "").withHeader(Parameters.TYPE, type).withHeader(Parameters.ENCODING, encoding);
-        return new OtlpApi(new RemoteWrite(stores, metadata)).answer(new ApiRequest(0, List.of(), headers, body));
+        return new OtlpApi(new RemoteWrite(stores, metadata), tenant -> options)
+                .answer(new ApiRequest(0, List.of(), headers, body));
     }
 
     /** A request with single quotes, and {@code @} for the present time. */
@@ -317,5 +322,19 @@ class OtlpTest {
             int status = send(i % 2 == 0 ? JSON : OtlpApi.PROTOBUF, "", body).status();
             assertTrue(Set.of(200, 400).contains(status), "round " + i);
         }
+    }
+
+    @Test
+    void eachStrategyHasItsNames() throws IOException {
+        for (String strategy : List.of(
+                "UnderscoreEscapingWithSuffixes",
+                "UnderscoreEscapingWithoutSuffixes",
+                "NoUTF8EscapingWithSuffixes",
+                "NoTranslation")) {
+            options = OtlpOptions.read(Section.of(Yaml.read("translation_strategy: " + strategy)));
+            export("{'name':'a.b','unit':'s','gauge':{'dataPoints':[{@,'asInt':1}]}}");
+        }
+
+        assertEquals("a.b_seconds{} 1\na.b{} 1\na_b_seconds{} 1\na_b{} 1\n", stored.newest());
     }
 }

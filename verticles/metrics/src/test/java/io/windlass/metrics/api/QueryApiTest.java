@@ -1,6 +1,7 @@
 package io.windlass.metrics.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,8 @@ import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,6 +171,44 @@ class QueryApiTest {
         api.series(asked(one)).onSent().run();
 
         assertThrows(QueryException.class, () -> api.series(asked(one.repeat(3))));
+        assertEquals(0, memory.used());
+    }
+
+    @Test
+    void theLookbackIsAsLongAsAsked() throws IOException {
+        for (String query : List.of("load", "sum by (host) (load)")) {
+            String late = "query=" + query + "&time=" + (NOW / 1_000 + 400);
+            assertFalse(api.instant(asked(late)).body().toString().contains("host"));
+            assertTrue(api.instant(asked(late + "&lookback_delta=7m"))
+                    .body()
+                    .toString()
+                    .contains("host"));
+        }
+    }
+
+    @Test
+    void theMetadataOfAllNodesIsJoined() throws IOException {
+        ApiAnswer one = ApiAnswer.text(200, "{\"data\":{\"b\":[{\"type\":\"gauge\"}],\"c\":[]}}");
+
+        assertEquals(
+                "{\"status\":\"success\",\"data\":{\"b\":[{\"type\":\"gauge\"}]}}",
+                api.metadata(asked("limit=1"), List.of(one, ApiAnswer.text(503, "busy"), one))
+                        .body()
+                        .toString());
+    }
+
+    @Test
+    void aQueryEndsWhenItsClientLeaves() {
+        AtomicInteger looks = new AtomicInteger();
+        ApiRequest asked = new ApiRequest(
+                0,
+                List.of(),
+                new Parameters("query=load", ""),
+                new byte[0],
+                Optional.empty(),
+                () -> looks.incrementAndGet() > 2);
+
+        assertThrows(QueryException.class, () -> api.instant(asked));
         assertEquals(0, memory.used());
     }
 }

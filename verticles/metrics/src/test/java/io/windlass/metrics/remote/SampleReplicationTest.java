@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleBatch;
+import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -194,5 +195,72 @@ class SampleReplicationTest extends ThreeStores {
 
         assertEquals(50, samples("b", 0).size());
         assertEquals(samples("a", 0), samples("b", 0));
+    }
+
+    @Test
+    void aKilledNodeKeepsEverySampleThatItHasAcknowledged() throws IOException {
+        start("a");
+        for (int i = 1; i <= 3; i++) {
+            add("a", 0, "h" + i, now);
+            kill("a");
+            start("a");
+            assertEquals(i, samples("a", 0).size());
+        }
+    }
+
+    private void delete(long fromMillis, long toMillis) throws IOException {
+        for (Node node : nodes.values()) {
+            node.stores.of(0).catchUp().delete(new Tombstone(now, "{host='x'}", fromMillis, toMillis));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10 * 24, 100 * 24})
+    void aNodeThatMissedADeletionFollowsItAndKeepsWhatCameLater(int hoursAgo) throws IOException {
+        startAll();
+        long first = now - hoursAgo * HOUR;
+        for (int i = 0; i < 300; i++) {
+            add("a", 0, i % 3 == 0 ? "y" : "x", first + i * 1_000L);
+        }
+        pass(1);
+        for (String name : NAMES) {
+            nodes.get(name).stores.of(0).retention(new Retention(2, 20, 900));
+            compact(name);
+        }
+        pass(5);
+        stop("c");
+        delete(Long.MIN_VALUE, Long.MAX_VALUE);
+        add("a", 0, "x", first);
+        pass(1);
+        stop("a");
+        stop("b");
+        start("c");
+        add("c", 0, "x", now);
+
+        start("a");
+        start("b");
+        pass(15);
+
+        for (String name : NAMES) {
+            assertEquals(102, count(name, 0), 1e-6, name);
+        }
+    }
+
+    @Test
+    void aMissedDeletionTakesOnlyItsRangeAndAlsoSamplesAheadOfTheClock() throws IOException {
+        startAll();
+        for (long time : List.of(now - 2, now - 1, now + 9_000)) {
+            add("a", 0, "x", time);
+        }
+        pass(1);
+        stop("c");
+        delete(now - 1_001, Long.MAX_VALUE);
+
+        start("c");
+        pass(15);
+
+        for (String name : NAMES) {
+            assertEquals(1, count(name, 0), name);
+        }
     }
 }

@@ -101,7 +101,7 @@ abstract class ThreeStores {
         nodes.remove(name).stores.close();
     }
 
-    /** Kills a node, which loses its unwritten samples. */
+    /** Kills a node, which writes nothing more. */
     void kill(String name) {
         killed.add(nodes.remove(name).stores);
     }

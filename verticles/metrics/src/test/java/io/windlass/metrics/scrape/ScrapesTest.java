@@ -181,7 +181,7 @@ class ScrapesTest {
         follow(2, job.formatted(directory) + PROBING);
         assertTrue(Await.until(() -> pool(2).errors(), all -> !all.isEmpty())
                 .get(0)
-                .endsWith(Scrapes.NO_FILES));
+                .endsWith("only tenant 0 may name files of the host"));
         assertEquals(List.of(), pool(2).active());
     }
 

@@ -145,4 +145,8 @@ public final class Egress {
     public Future<Void> close() {
         return client.close();
     }
+
+    ReadableFiles files() {
+        return settings.files();
+    }
 }

@@ -20,10 +20,11 @@ public record EgressSettings(
         Optional<HttpUrl> proxy,
         List<String> direct,
         Optional<TrustOptions> trust,
-        String agent) {
+        String agent,
+        ReadableFiles files) {
     /** Settings without a proxy or an authority. */
     public static EgressSettings of(AddressPolicy policy) {
-        return new EgressSettings(policy, Optional.empty(), List.of(), Optional.empty(), "Windlass");
+        return new EgressSettings(policy, Optional.empty(), List.of(), Optional.empty(), "Windlass", ReadableFiles.ANY);
     }
 
     /** The proxy for {@code host}, if it has one. */

@@ -45,7 +45,7 @@ public final class HttpExchanges {
         Function<Prepared, Future<T>> send =
                 prepared -> new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
                         .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
-        SecretFiles.read(vertx, call.tenant(), call.options())
+        SecretFiles.read(vertx, egress.files(), call.tenant(), call.options())
                 .compose(files -> prepare(call, files, timeoutMillis))
                 .compose(send)
                 .timeout(timeoutMillis, TimeUnit.MILLISECONDS)

@@ -6,57 +6,32 @@ import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.HttpOptions.ClientGrant;
 import io.windlass.kernel.effect.HttpOptions.Secret;
 import io.windlass.kernel.effect.HttpOptions.Tls;
-import io.windlass.kernel.endpoint.Principal;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The texts of the files that the options of one request name. */
-public final class SecretFiles {
-    private static final int BYTES_MAX = 1 << 20;
-    private static final String NOT_OWNER = "only tenant 0 may name files of the host";
+final class SecretFiles {
 
     private final Map<String, String> texts = new HashMap<>();
 
     private SecretFiles() {}
 
-    /** Reads the files off the event loop; fails for a tenant other than 0. */
-    static Future<SecretFiles> read(Vertx vertx, int tenant, HttpOptions options) {
+    /** Reads the files off the event loop; fails for one that the tenant may not name. */
+    static Future<SecretFiles> read(Vertx vertx, ReadableFiles readable, int tenant, HttpOptions options) {
         List<String> names = options.files();
         SecretFiles files = new SecretFiles();
         if (names.isEmpty()) {
             return Future.succeededFuture(files);
         }
-        if (tenant != Principal.OWNER) {
-            return Future.failedFuture(NOT_OWNER);
-        }
-        return vertx.executeBlocking(() -> files.with(names), false);
-    }
-
-    /** The text of one secret. Blocks to read its file, which only tenant 0 may name. */
-    public static String read(int tenant, Secret secret) throws IOException {
-        if (secret.file().isEmpty()) {
-            return secret.text();
-        }
-        if (tenant != Principal.OWNER) {
-            throw new IOException(NOT_OWNER);
-        }
-        return new SecretFiles().with(List.of(secret.file())).text(secret);
-    }
-
-    private SecretFiles with(List<String> names) throws IOException {
-        for (String name : names) {
-            Path file = Path.of(name);
-            if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > BYTES_MAX) {
-                throw new IOException(name + " is not a readable file of at most 1 MiB");
-            }
-            texts.put(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
-        }
-        return this;
+        return vertx.executeBlocking(
+                () -> {
+                    for (String name : names) {
+                        files.texts.put(name, readable.read(tenant, new Secret("", name)));
+                    }
+                    return files;
+                },
+                false);
     }
 
     String text(Secret secret) {

@@ -61,7 +61,7 @@ final class SmtpExchanges {
         HttpOptions named =
                 new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), /* followsRedirects= */ false);
         Promise<CallResult> end = Promise.promise();
-        return turn.transform(over -> SecretFiles.read(vertx, call.tenant(), named))
+        return turn.transform(over -> SecretFiles.read(vertx, egress.files(), call.tenant(), named))
                 .map(files -> new SmtpExchange(call, files, end.future()))
                 .compose(exchange -> egress.reachable(call.tenant(), relay.host())
                         .compose(addresses -> workers.executeBlocking(

@@ -194,14 +194,15 @@ class HttpCallsTest {
     void aProxyGetsTheRequestWithItsLoginUnlessTheHostIsDirect() throws Exception {
         Optional<HttpUrl> proxy = HttpUrl.read(url.replace("://", "://bob:word@"));
         String closed = "http://127.0.0.1:" + FreePort.next() + "/a";
-        EgressSettings all = new EgressSettings(USUAL.policy(), proxy, List.of(), Optional.empty(), "Windlass");
+        EgressSettings all =
+                new EgressSettings(USUAL.policy(), proxy, List.of(), Optional.empty(), "Windlass", ReadableFiles.ANY);
 
         assertEquals(200, send(closed, 0, all).status());
         assertEquals(closed, requests.get(0).uri());
         assertEquals("Basic Ym9iOndvcmQ=", requests.get(0).getHeader("Proxy-Authorization"));
         assertTrue(send(closed, TENANT, all).trouble().contains("not a public IP address"));
-        EgressSettings direct =
-                new EgressSettings(USUAL.policy(), proxy, List.of("127.0.0.1"), Optional.empty(), "Windlass");
+        EgressSettings direct = new EgressSettings(
+                USUAL.policy(), proxy, List.of("127.0.0.1"), Optional.empty(), "Windlass", ReadableFiles.ANY);
         assertEquals(CallResult.NONE, send(closed, 0, direct).status());
         assertEquals(1, requests.size());
     }
@@ -214,7 +215,8 @@ class HttpCallsTest {
         send(
                 "http://localhost:9/a",
                 TENANT,
-                new EgressSettings(policy, HttpUrl.read(url), List.of(), Optional.empty(), "Windlass"));
+                new EgressSettings(
+                        policy, HttpUrl.read(url), List.of(), Optional.empty(), "Windlass", ReadableFiles.ANY));
 
         assertEquals("http://127.0.0.1:9/a", requests.get(0).uri());
     }

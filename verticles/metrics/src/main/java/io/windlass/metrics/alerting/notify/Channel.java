@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting.notify;
 
+import io.windlass.kernel.effect.HttpOptions.Secret;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.metrics.alerting.notify.Notification.Way;
 import java.io.IOException;
@@ -21,7 +22,11 @@ interface Channel {
     }
 
     /** An attempt at a message whose body is whole. */
-    record Attempt(int tenant, Notification message, NotifierSettings settings, long nowMillis) {}
+    record Attempt(int tenant, Notification message, NotifierSettings settings, long nowMillis) {
+        String read(Secret secret) throws IOException {
+            return settings.files().read(tenant, secret);
+        }
+    }
 
     Way way();
 

@@ -9,13 +9,22 @@ import io.windlass.metrics.config.Section;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** What integrations inherit: the section {@code global}, and the templates. */
-record Defaults(HttpOptions http, Smarthost smtp, Secret slackUrl, String pagerDutyUrl, TemplateLibrary library) {
+record Defaults(
+        HttpOptions http,
+        Smarthost smtp,
+        Secret slackUrl,
+        String pagerDutyUrl,
+        TemplateLibrary library,
+        Section global,
+        Function<String, Optional<String>> trial) {
 
     private static final Pattern OTHER_INTEGRATION =
-            Pattern.compile("(?:opsgenie|wechat|victorops|telegram|webex|jira|rocketchat|mattermost)_\\w+");
+            Pattern.compile("(?:opsgenie|wechat|victorops|webex|jira|rocketchat|mattermost)_\\w+");
 
     private static final int ITEMS_MAX = 50;
 
@@ -24,12 +33,13 @@ record Defaults(HttpOptions http, Smarthost smtp, Secret slackUrl, String pagerD
                 options(global),
                 Smarthost.NONE.with(global, "smtp_"),
                 secretUrl(global, "slack_api_url"),
-                global.has("pagerduty_url")
-                        ? HttpConfig.url(global, "pagerduty_url")
-                        : "https://events.pagerduty.com/v2/enqueue",
-                library);
-        // The reader of the routes takes this member.
-        global.has("resolve_timeout");
+                url(global, "pagerduty_url", "https://events.pagerduty.com/v2/enqueue"),
+                library,
+                global,
+                GroupData.trial(library));
+        // The readers of the routes and of Telegram take these members.
+        List.of("resolve_timeout", "telegram_api_url", "telegram_bot_token", "telegram_bot_token_file")
+                .forEach(global::has);
         global.names().stream()
                 .filter(Defaults::isOfOtherIntegration)
                 .forEach(name -> global.warn(name, "no supported integration uses it"));
@@ -57,6 +67,10 @@ record Defaults(HttpOptions http, Smarthost smtp, Secret slackUrl, String pagerD
         return config.has("http_config") || config.node().hasNonNull("http_config") ? options(config) : http;
     }
 
+    static String url(Section config, String name, String usual) {
+        return config.has(name) ? HttpConfig.url(config, name) : usual;
+    }
+
     /** The URL in the member {@code name}, or in the file {@code name_file}; may be empty. */
     static Secret secretUrl(Section config, String name) {
         Secret url = HttpConfig.secret(config, name);
@@ -73,9 +87,17 @@ record Defaults(HttpOptions http, Smarthost smtp, Secret slackUrl, String pagerD
 
     /** A member that is a template. */
     String field(Section config, String name, String usual) {
-        String text = config.text(name).orElse(usual);
+        return tried(config, name, config.text(name).orElse(usual));
+    }
+
+    /** Returns a template of the member {@code name}, after it has been tried on a sample alert. */
+    String tried(Section config, String name, String text) {
         try {
-            for (String missing : library.missing(text)) {
+            List<String> undefined = library.missing(text);
+            if (undefined.isEmpty()) {
+                trial.apply(text).ifPresent(why -> config.warn(name, why));
+            }
+            for (String missing : undefined) {
                 config.warn(
                         name,
                         "the template "

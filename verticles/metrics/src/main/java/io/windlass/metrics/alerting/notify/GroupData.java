@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting.notify;
 
+import io.windlass.metrics.alerting.template.Template;
 import io.windlass.metrics.alerting.template.TemplateLibrary;
 import io.windlass.metrics.alerting.template.TemplateStruct;
 import java.time.Instant;
@@ -9,8 +10,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A group as Alertmanager shows it to webhooks and to templates. */
 final class GroupData {
@@ -60,6 +63,20 @@ final class GroupData {
         long steps =
                 Math.min(STEPS_MAX, STEPS + STEPS_PER_ALERT * group.alerts().size());
         return library.over(new TemplateStruct(fields, json), group.now(), steps);
+    }
+
+    /**
+     * Tries fields on an alert that fires, and on one that has ended, and returns the first warning. Not thread-safe.
+     */
+    static Function<String, Optional<String>> trial(TemplateLibrary library) {
+        Map<String, String> labels = Map.of("alertname", "Sample");
+        List<TemplateLibrary.Fields> samples = Stream.of(true, false)
+                .map(isFiring -> new GroupedAlert(labels, Map.of("summary", "1"), isFiring, 0, 1, "", "1"))
+                .map(alert -> fields(new AlertGroup("sample", "", "", labels, List.of(alert), "", "", 1), library))
+                .toList();
+        return field -> samples.stream()
+                .flatMap(sample -> Template.warning(sample.text(field)).stream())
+                .findFirst();
     }
 
     private static TemplateStruct struct(GroupedAlert alert) {

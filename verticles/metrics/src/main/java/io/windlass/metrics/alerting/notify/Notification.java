@@ -58,6 +58,7 @@ public record Notification(
         WEBHOOK,
         PHONE,
         SLACK,
+        TELEGRAM,
         PAGERDUTY,
         /** To the webhooks of the node that want to know events of this name. */
         EVENT,

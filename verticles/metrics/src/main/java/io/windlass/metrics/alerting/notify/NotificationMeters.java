@@ -18,7 +18,7 @@ public final class NotificationMeters {
     private final Map<String, Counts> all = new LinkedHashMap<>();
 
     public NotificationMeters() {
-        for (Way way : List.of(Way.EMAIL, Way.WEBHOOK, Way.PHONE, Way.SLACK, Way.PAGERDUTY, Way.EVENT)) {
+        for (Way way : List.of(Way.EMAIL, Way.WEBHOOK, Way.PHONE, Way.SLACK, Way.TELEGRAM, Way.PAGERDUTY, Way.EVENT)) {
             add(way.word());
         }
         add(ALERTMANAGER);

@@ -97,8 +97,9 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
             return new Sent(false, !mayPass, error, result.retryAfterSeconds());
         }
         Sent sent = Sent.of(result);
-        // PagerDuty and Twilio say why they refuse. Twilio's text may name the node's account.
-        Object reason = way == Way.PAGERDUTY ? body.get("errors") : null;
+        // PagerDuty, Telegram and Twilio say why they refuse. Twilio's text may name the node's account.
+        Object reason =
+                way == Way.PAGERDUTY ? body.get("errors") : way == Way.TELEGRAM ? body.get("description") : null;
         if (way == Way.PHONE && body.get("code") instanceof Long code) {
             reason = "error " + code;
         }

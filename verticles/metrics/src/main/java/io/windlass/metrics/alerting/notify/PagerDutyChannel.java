@@ -1,7 +1,6 @@
 package io.windlass.metrics.alerting.notify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.windlass.edge.node.outbound.SecretFiles;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.HttpOptions.Secret;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Triggers and resolves one alert of PagerDuty for each group, by its Events API v2. */
+/** Triggers and resolves one alert of PagerDuty for each group, by its Events API v2, or v1 with a service key. */
 final class PagerDutyChannel implements Channel {
     private static final int FIELD_CHARS_MAX = 1_024;
     private static final int LINK_CHARS_MAX = 2_000;
@@ -33,6 +32,7 @@ final class PagerDutyChannel implements Channel {
             "num_firing", "{{ len .Alerts.Firing }}",
             "num_resolved", "{{ len .Alerts.Resolved }}");
 
+    private final boolean isV1;
     private final String url;
     private final Secret routingKey;
     private final HttpOptions http;
@@ -44,8 +44,19 @@ final class PagerDutyChannel implements Channel {
     private final List<Map<String, String>> links;
 
     PagerDutyChannel(Section config, Defaults defaults) {
-        this.url = config.has("url") ? HttpConfig.url(config, "url") : defaults.pagerDutyUrl();
-        this.routingKey = routingKey(config, defaults);
+        Secret service = HttpConfig.secret(config, "service_key");
+        Secret routing = HttpConfig.secret(config, "routing_key");
+        String address = Defaults.url(config, "url", defaults.pagerDutyUrl());
+        this.isV1 = !service.isEmpty();
+        this.url = isV1 ? address.replace("/v2/enqueue", "/generic/2010-04-15/create_event.json") : address;
+        this.routingKey = isV1 ? service : routing;
+        if (routingKey.isEmpty()) {
+            throw config.invalid("routing_key", "it is missing");
+        }
+        if (isV1) {
+            config.noteNewer();
+        }
+        defaults.field(config, isV1 ? "service_key" : "routing_key", "");
         this.http = defaults.http(config);
         this.library = defaults.library();
         this.images = items(config, "images", List.of("src", "alt", "href"), defaults);
@@ -61,20 +72,6 @@ final class PagerDutyChannel implements Channel {
         }
         Section given = config.section("details");
         details.putAll(defaults.fields(given, given.names()));
-    }
-
-    private static Secret routingKey(Section config, Defaults defaults) {
-        Secret key = HttpConfig.secret(config, "routing_key");
-        defaults.field(config, "routing_key", "");
-        List<String> old = List.of("service_key", "service_key_file").stream()
-                .filter(config::has)
-                .toList();
-        old.forEach(
-                name -> config.unsupported(name, "the Events API v1 is not supported: give the key as routing_key"));
-        if (key.isEmpty() && old.isEmpty()) {
-            throw config.invalid("routing_key", "it is missing");
-        }
-        return key;
     }
 
     private static String usual(String name) {
@@ -142,7 +139,15 @@ final class PagerDutyChannel implements Channel {
     public OutboundCall call(Attempt attempt) throws IOException {
         ObjectNode body = (ObjectNode) Json.tree(attempt.message().body());
         if (!body.has("routing_key")) {
-            body.put("routing_key", SecretFiles.read(attempt.tenant(), routingKey));
+            body.put("routing_key", attempt.read(routingKey));
+        }
+        if (isV1) {
+            body.set("service_key", body.remove("routing_key"));
+            body.set("incident_key", body.remove("dedup_key"));
+            body.set("event_type", body.remove("event_action"));
+            body.set("description", body.at("/payload/summary"));
+            body.set("details", body.at("/payload/custom_details"));
+            body.remove(List.of("payload", "images", "links"));
         }
         return HttpCall.post(attempt.tenant(), url, Json.write(body)).with(http);
     }

@@ -26,12 +26,16 @@ public final class Receivers {
             new Kind("webhook", true, WebhookChannel::read),
             new Kind("email", false, EmailChannel::read),
             new Kind("pagerduty", true, PagerDutyChannel::new),
+            new Kind("telegram", true, TelegramChannel::new),
             new Kind("slack", false, SlackChannel::read));
 
     private static final Set<String> SECRET = Set.of(
             "api_url",
             "slack_api_url",
             "routing_key",
+            "service_key",
+            "bot_token",
+            "telegram_bot_token",
             "auth_password",
             "auth_secret",
             "smtp_auth_password",
@@ -96,7 +100,7 @@ public final class Receivers {
                 && forms.alertmanager() == null
                 && body.unsupportedMembers().isEmpty()) {
             throw AlertingException.invalid("a receiver needs email, webhook, phone or alertmanager, or email_configs,"
-                    + " webhook_configs, slack_configs or pagerduty_configs");
+                    + " webhook_configs, slack_configs, telegram_configs or pagerduty_configs");
         }
         return new Receiver(List.copyOf(all), forms.alertmanager());
     }

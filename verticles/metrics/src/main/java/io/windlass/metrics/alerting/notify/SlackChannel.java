@@ -1,6 +1,5 @@
 package io.windlass.metrics.alerting.notify;
 
-import io.windlass.edge.node.outbound.SecretFiles;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.HttpOptions.Secret;
@@ -140,7 +139,7 @@ final class SlackChannel implements Channel {
 
     @Override
     public OutboundCall call(Attempt attempt) throws IOException {
-        String address = SecretFiles.read(attempt.tenant(), url);
+        String address = attempt.read(url);
         return HttpCall.post(attempt.tenant(), address, attempt.message().body())
                 .with(http);
     }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class TemplateFiles {
     private static final int STARS_MAX = 3;
 
     private static final int GLOBS_MAX = 100;
+    private static final List<String> ARGUMENTS = List.of(".", ".Alerts", "(index .Alerts 0)");
 
     private final Map<String, String> files;
     private TemplateLibrary all;
@@ -42,13 +44,24 @@ public final class TemplateFiles {
     }
 
     /**
-     * Parses a file.
+     * Tries the templates of a new file beside the others, and returns the warnings.
      *
      * @throws AlertingException if it is malformed
      */
-    public static void check(String text) {
+    public static List<String> check(String text, Map<String, String> others) {
         try {
-            TemplateLibrary.EMPTY.with(Map.of("", text));
+            var trial = GroupData.trial(BUILT_IN.with(others).with(Map.of("", text)));
+            List<String> warnings = new ArrayList<>();
+            for (String name : TemplateLibrary.roots(text)) {
+                // Only its callers know what a template takes.
+                List<String> faults = ARGUMENTS.stream()
+                        .flatMap(data -> trial.apply("{{ template `" + name + "` " + data + " }}").stream())
+                        .toList();
+                if (faults.size() == ARGUMENTS.size()) {
+                    warnings.add(name + ": " + faults.get(0));
+                }
+            }
+            return warnings;
         } catch (TemplateException malformed) {
             throw AlertingException.invalid("the template is not valid: " + malformed.getMessage());
         }

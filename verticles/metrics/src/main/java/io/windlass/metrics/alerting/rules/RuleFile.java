@@ -3,10 +3,13 @@ package io.windlass.metrics.alerting.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.template.Template;
 import io.windlass.metrics.alerting.template.TemplateException;
+import io.windlass.metrics.alerting.template.TemplateScope;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads rule files of Prometheus: groups of rules, or one group alone. */
 public final class RuleFile {
@@ -23,6 +27,8 @@ public final class RuleFile {
 
     private static final List<String> GROUP_MEMBERS =
             List.of("name", "interval", "query_offset", "limit", "labels", "rules");
+
+    private static final int WARNINGS_MAX = 100;
 
     private final String file;
     private final boolean checksTemplates;
@@ -56,6 +62,22 @@ public final class RuleFile {
             }
         }
         return groups;
+    }
+
+    /** Tries the labels and annotations of the alerting rules on a sample alert. */
+    public static List<String> warnings(List<RuleGroup> groups) {
+        List<Series> found = List.of(new Series(Labels.EMPTY, new long[1], new double[] {1}));
+        TemplateScope sample = new TemplateScope(Map.of(), 1, 0, query -> found);
+        return groups.stream()
+                .flatMap(group -> group.rules().stream())
+                .filter(rule -> !rule.recording())
+                .flatMap(rule -> Stream.concat(
+                                rule.labels().entrySet().stream(), rule.annotations().entrySet().stream())
+                        .flatMap(text -> Template.warning(Template.expand(text.getValue(), sample))
+                                .map(why -> rule.alert() + ", " + text.getKey() + ": " + why)
+                                .stream()))
+                .limit(WARNINGS_MAX)
+                .toList();
     }
 
     /** The groups of a file, or the file itself if it is one group. */

@@ -6,7 +6,6 @@ import io.windlass.metrics.config.Json;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,14 +42,14 @@ final class NotificationFunctions {
         all.put("stringSlice", new Definition(0, TemplateFunctions.ANY, (given, scope) -> given));
         all.put("toJson", of(1, given -> json(given.get(0), 0)));
         all.put("date", of(2, given -> TemplateTimes.format(time(given), text(given))));
-        all.put("tz", of(2, given -> time(given).withZoneSameInstant(ZoneId.of(text(given)))));
+        all.put("tz", of(2, given -> time(given).withZoneSameInstant(TemplateTimes.zone(text(given)))));
         all.put(
                 "since",
                 new Definition(
                         1,
                         1,
                         (given, scope) ->
-                                Duration.between(time(given), TemplateTimes.time(scope.nowMillis() / 1000.0))));
+                                TemplateTimes.between(time(given), TemplateTimes.time(scope.nowMillis() / 1000.0))));
         return all;
     }
 

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -17,6 +18,7 @@ public final class Template {
     /** The longest text of any dialect, also between two functions. */
     static final int CHARS_MAX = 4 << 20;
 
+    private static final String ERROR = "<error expanding template: ";
     private static final int RULE_STEPS_MAX = 50_000;
     private static final int CHARS_PER_STEP = 16;
     private static final int DEPTH_MAX = 250;
@@ -69,8 +71,18 @@ public final class Template {
         }
     }
 
+    /** The warning for an expansion of a sample that has failed; none if other labels or alerts would cure it. */
+    public static Optional<String> warning(String expanded) {
+        int start = expanded.lastIndexOf(ERROR);
+        return Optional.of(expanded)
+                .filter(text -> start >= 0 && text.endsWith(">"))
+                .map(text -> text.substring(start + ERROR.length(), text.length() - 1))
+                .filter(why -> !why.matches("index out of range.*|.*\"\".*"))
+                .map(why -> "it fails on a sample alert: " + why);
+    }
+
     static String error(RuntimeException trouble) {
-        return "<error expanding template: " + trouble.getMessage() + ">";
+        return ERROR + trouble.getMessage() + ">";
     }
 
     /** Expands {@code nodes} over the variable {@code $} of {@code given}. */

@@ -37,7 +37,8 @@ final class TemplateFormat {
                 shown = "%!" + verb + "(MISSING)";
             } else {
                 int precision = verbs.group(4) == null ? -1 : whole(verbs.group(4));
-                Object value = values.get(next++);
+                Object given = values.get(next++);
+                Object value = verb.equals("d") ? TemplateTimes.underlying(given) : given;
                 String plain = formatted(verb.charAt(0), precision, value);
                 shown = padded(plain, verbs.group(1), whole(verbs.group(3)), value);
             }

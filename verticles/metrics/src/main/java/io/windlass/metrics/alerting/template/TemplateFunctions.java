@@ -55,7 +55,12 @@ final class TemplateFunctions {
 
     private static void defineGo() {
         for (String name : List.of("eq", "ne", "lt", "le", "gt", "ge")) {
-            define(name, 2, name.equals("eq") ? ANY : 2, all -> compare(name, all));
+            define(
+                    name,
+                    2,
+                    name.equals("eq") ? ANY : 2,
+                    all -> compare(
+                            name, all.stream().map(TemplateTimes::underlying).toList()));
         }
         define("not", 1, 1, all -> !TemplateValues.isTrue(all.get(0)));
         define("len", 1, 1, all -> length(all.get(0)));

@@ -48,6 +48,19 @@ public final class TemplateLibrary {
                 .toList();
     }
 
+    /**
+     * The templates that a file defines and does not call itself.
+     *
+     * @throws TemplateException if it is malformed
+     */
+    public static List<String> roots(String file) {
+        TemplateParser.Tree tree = TemplateParser.parse(file, TemplateDialect.TEXT);
+        return tree.defined().keySet().stream()
+                .filter(name -> !tree.called().contains(name))
+                .sorted()
+                .toList();
+    }
+
     /** Begins the expansion of the fields of one notification, which share {@code stepsMax}. */
     public Fields over(TemplateStruct data, long nowMillis, long stepsMax) {
         return new Fields(data, new TemplateScope(Map.of(), 0, nowMillis, any -> List.of()), stepsMax);

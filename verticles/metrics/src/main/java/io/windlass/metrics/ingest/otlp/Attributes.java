@@ -3,6 +3,7 @@ package io.windlass.metrics.ingest.otlp;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.promql.series.Numbers;
 import java.util.Base64;
 import java.util.List;
@@ -44,9 +45,10 @@ final class Attributes {
     }
 
     /** Joins the values of keys that give the same label with semicolons. */
-    static Map<String, String> labels(Map<String, String> attributes) {
+    static Map<String, String> labels(Map<String, String> attributes, OtlpOptions options) {
         Map<String, String> labels = new TreeMap<>();
-        attributes.forEach((key, value) -> labels.merge(OtlpNames.label(key), value, (one, two) -> one + ";" + two));
+        attributes.forEach((key, value) -> labels.merge(
+                options.escapes() || key.isEmpty() ? OtlpNames.label(key) : key, value, (one, two) -> one + ";" + two));
         return labels;
     }
 

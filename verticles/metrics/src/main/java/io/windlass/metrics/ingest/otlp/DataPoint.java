@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Turns a data point into samples.
@@ -30,7 +31,7 @@ final class DataPoint {
     /** The threshold that Prometheus gives a histogram of OTLP. */
     private static final double THRESHOLD = 1e-128;
 
-    private final Map<String, String> shared;
+    private final UnaryOperator<Map<String, String>> labeling;
     private final SampleBatch batch;
     private final Consumer<Labels> series;
     private long timeMillis;
@@ -39,11 +40,11 @@ final class DataPoint {
     /**
      * Prepares to translate a point.
      *
-     * @param shared the labels of its metric and its resource
+     * @param labeling turns its attributes into labels, with those of its metric and its resource
      * @param series names the series of the next samples of {@code batch}
      */
-    DataPoint(Map<String, String> shared, SampleBatch batch, Consumer<Labels> series) {
-        this.shared = shared;
+    DataPoint(UnaryOperator<Map<String, String>> labeling, SampleBatch batch, Consumer<Labels> series) {
+        this.labeling = labeling;
         this.batch = batch;
         this.series = series;
     }
@@ -65,9 +66,7 @@ final class DataPoint {
     private Labels begin(List<KeyValue> attributes, long timeNanos, int flags) {
         timeMillis = Long.divideUnsigned(timeNanos, NANOS);
         isStale = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
-        Map<String, String> labels = Attributes.labels(Attributes.read(attributes, key -> true));
-        labels.putAll(shared);
-        return Labels.of(labels);
+        return Labels.of(labeling.apply(Attributes.read(attributes, key -> true)));
     }
 
     private void sample(Labels labels, double value) {

@@ -1,11 +1,12 @@
 package io.windlass.metrics.ingest.otlp;
 
+import io.windlass.metrics.config.OtlpOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The names of metrics and labels in the strategy {@code UnderscoreEscapingWithSuffixes}. */
+/** The names of metrics and labels in the translation strategies of Prometheus. */
 final class OtlpNames {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-zA-Z0-9:]+");
     private static final Map<String, String> UNITS = Map.ofEntries(
@@ -45,19 +46,21 @@ final class OtlpNames {
      *
      * @param type as Prometheus calls it
      */
-    static String metric(String name, String unit, String type) {
-        List<String> words = new ArrayList<>(words(name));
-        if (words.isEmpty()) {
+    static String metric(String name, String unit, String type, OtlpOptions options) {
+        if (words(name).isEmpty()) {
             return "";
         }
-        unitWords(unit).stream().filter(word -> !words.contains(word)).forEach(words::add);
-        if (type.equals("counter") || (type.equals("gauge") && unit.equals("1"))) {
-            String last = type.equals("counter") ? "total" : "ratio";
-            words.removeIf(last::equals);
-            words.add(last);
+        List<String> words = new ArrayList<>(options.escapes() ? words(name) : List.of(name.split("_", -1)));
+        if (options.addsSuffixes()) {
+            unitWords(unit).stream().filter(word -> !words.contains(word)).forEach(words::add);
+            if (type.equals("counter") || (type.equals("gauge") && unit.equals("1"))) {
+                String last = type.equals("counter") ? "total" : "ratio";
+                words.removeIf(last::equals);
+                words.add(last);
+            }
         }
         String joined = String.join("_", words);
-        return Character.isDigit(joined.charAt(0)) ? "_" + joined : joined;
+        return options.escapes() && Character.isDigit(joined.charAt(0)) ? "_" + joined : joined;
     }
 
     /** A unit of UCUM in words: {@code By/s} is {@code bytes_per_second}. */

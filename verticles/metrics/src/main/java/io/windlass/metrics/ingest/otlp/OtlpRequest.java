@@ -7,6 +7,7 @@ import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import io.opentelemetry.proto.resource.v1.Resource;
+import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.MetricMetadata;
@@ -47,12 +48,16 @@ public final class OtlpRequest {
 
     private final RemoteWrite write;
     private final int tenant;
+    private final OtlpOptions options;
     private final Arrival arrival;
     private final MessageParser parser;
     private final Set<String> reasons = new LinkedHashSet<>();
 
     /** The earliest time of the current resource's points in each {@link #INFO_MILLIS}. */
     private final Map<Long, Long> infoTimes = new TreeMap<>();
+
+    /** The labels of the current resource that its points get, unless they have their own. */
+    private Map<String, String> promoted = Map.of();
 
     private long newestMillis;
     private long points;
@@ -67,7 +72,8 @@ public final class OtlpRequest {
     public record Rejected(long dataPoints, String message) {}
 
     /** Prepares a request whose memory {@code arrival} counts. */
-    public OtlpRequest(RemoteWrite write, int tenant, Arrival arrival) {
+    public OtlpRequest(RemoteWrite write, int tenant, Arrival arrival, OtlpOptions options) {
+        this.options = options;
         this.write = write;
         this.tenant = tenant;
         this.arrival = arrival;
@@ -85,6 +91,7 @@ public final class OtlpRequest {
                 arrival,
                 batch -> new Fields(message)
                         .each(MetricsData.RESOURCE_METRICS_FIELD_NUMBER, one -> resource(one, batch)));
+        write.countRefused(rejected);
         refused.reason().ifPresent(reasons::add);
         return new Rejected(Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
     }
@@ -107,6 +114,7 @@ public final class OtlpRequest {
     /** The labels {@code job} and {@code instance}; empty if they cannot be made. */
     private Optional<Map<String, String>> target(Resource resource) {
         try {
+            promoted = Attributes.labels(Attributes.read(resource.getAttributesList(), options.isPromoted()), options);
             Map<String, String> service = Attributes.read(resource.getAttributesList(), IDENTIFYING::contains);
             Map<String, String> labels = new TreeMap<>();
             if (service.containsKey(NAME)) {
@@ -125,9 +133,12 @@ public final class OtlpRequest {
 
     private void info(Resource resource, Map<String, String> target, SampleBatch batch) {
         try {
-            Map<String, String> labels =
-                    Attributes.labels(Attributes.read(resource.getAttributesList(), key -> !IDENTIFYING.contains(key)));
-            if (!labels.isEmpty()) {
+            Map<String, String> labels = Attributes.labels(
+                    Attributes.read(
+                            resource.getAttributesList(),
+                            key -> options.keepsIdentifying() || !IDENTIFYING.contains(key)),
+                    options);
+            if (resource.getAttributesList().stream().anyMatch(one -> !IDENTIFYING.contains(one.getKey()))) {
                 labels.putAll(target);
                 labels.put(Labels.METRIC, "target_info");
                 series(Labels.of(labels), batch);
@@ -151,7 +162,7 @@ public final class OtlpRequest {
         String unit = metric.text(Metric.UNIT_FIELD_NUMBER);
         String type = kind.type(data);
         boolean isLong = given.length() + unit.length() > NAME_CHARS_MAX;
-        String name = isLong ? "" : OtlpNames.metric(given, unit, type);
+        String name = isLong ? "" : OtlpNames.metric(given, unit, type, options);
         String shown = isLong ? "a metric" : given;
         Optional<String> fault = fault(name, kind.isCumulative(data), target.isPresent());
         if (fault.isPresent()) {
@@ -184,13 +195,21 @@ public final class OtlpRequest {
         }
         return hasTarget
                 ? Optional.empty()
-                : Optional.of("its job or instance has more than " + NAME_CHARS_MAX + " characters");
+                : Optional.of("its job or instance has more than " + NAME_CHARS_MAX
+                        + " characters, or a promoted attribute makes no label");
     }
 
     private void point(String name, PointKind kind, Fields fields, Map<String, String> target, SampleBatch batch) {
-        Map<String, String> shared = new TreeMap<>(target);
-        shared.put(Labels.METRIC, name);
-        DataPoint point = new DataPoint(shared, batch, one -> series(one, batch));
+        DataPoint point = new DataPoint(
+                attributes -> {
+                    Map<String, String> labels = Attributes.labels(attributes, options);
+                    promoted.forEach(labels::putIfAbsent);
+                    labels.putAll(target);
+                    labels.put(Labels.METRIC, name);
+                    return labels;
+                },
+                batch,
+                one -> series(one, batch));
         int before = batch.size();
         Labels all = point.add(kind, parser.parse(fields, kind.points::parseFrom));
         if (kind == PointKind.EXPONENTIAL) {

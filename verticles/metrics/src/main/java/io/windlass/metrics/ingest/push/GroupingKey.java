@@ -3,10 +3,13 @@ package io.windlass.metrics.ingest.push;
 import io.windlass.base.wire.Hashes;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.WireException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -53,6 +56,36 @@ public record GroupingKey(Map<String, String> labels) {
             throw new WireException("the name of the job is empty");
         }
         return new GroupingKey(labels);
+    }
+
+    /** Decodes the path of a URL for {@link #parse}. A value with {@code %2F} stays one value. */
+    public static String unescaped(String path) {
+        List<String> all = new ArrayList<>();
+        int count = 0;
+        for (String escaped : path.split("/", -1)) {
+            String text = URLDecoder.decode(escaped.replace("+", "%2B"), StandardCharsets.UTF_8);
+            boolean isValue = count++ % 2 == 1;
+            all.add(
+                    isValue && text.contains("/")
+                            ? segments(all.remove(all.size() - 1), text)
+                            : text.replace("/", "%2F"));
+        }
+        return String.join("/", all);
+    }
+
+    /** Whether a series can belong to this group. */
+    boolean covers(Labels series) {
+        return labels.entrySet().stream()
+                .allMatch(one -> series.get(one.getKey()).equals(one.getValue()));
+    }
+
+    /** Whether another group can have a series of this one. */
+    boolean overlaps(GroupingKey other) {
+        return labels.entrySet().stream()
+                        .allMatch(one -> other.labels
+                                .getOrDefault(one.getKey(), one.getValue())
+                                .equals(one.getValue()))
+                && !equals(other);
     }
 
     private static void checkName(String name) {

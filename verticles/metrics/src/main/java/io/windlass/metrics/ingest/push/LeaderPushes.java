@@ -42,6 +42,8 @@ public final class LeaderPushes {
         try {
             if (left == 0) {
                 gateway.refresh();
+            } else if (left < 0) {
+                gateway.handOver();
             }
             ticksLeft = left < 0 ? 0 : Math.floorMod(left - 1, TICKS);
         } catch (AlertingException unreadable) {

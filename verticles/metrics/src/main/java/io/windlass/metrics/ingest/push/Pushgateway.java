@@ -14,11 +14,15 @@ import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -48,6 +52,9 @@ public final class Pushgateway {
     private final LongSupplier clock;
     private final List<Stripe> stripes =
             Stream.generate(Stripe::new).limit(STRIPES).toList();
+
+    /** The keys of each tenant's groups, while this node takes all pushes. */
+    private final Map<Integer, SoftReference<Set<GroupingKey>>> keys = new ConcurrentHashMap<>();
 
     /** Orders the changes of some groups, and gives each a later time than the last. */
     private static final class Stripe {
@@ -80,11 +87,61 @@ public final class Pushgateway {
         try (Arrival arrival = write.arrival(tenant)) {
             arrival.take(body.length + (long) EXPANSION * Math.min(body.length, 1 << 20));
             Map<String, PushedGroup.Family> pushed = PushBody.read(key, body, type, arrival);
+            refuseShared(tenant, key, pushed);
             return change(tenant, key, old -> old.with(pushed, isWhole, clock.getAsLong()));
         } catch (WireException refused) {
             change(tenant, key, old -> old.failedAt(clock.getAsLong()));
             throw refused;
         }
+    }
+
+    /** Refuses a series that another group has, since the two values would alternate. */
+    private void refuseShared(int tenant, GroupingKey key, Map<String, PushedGroup.Family> pushed) throws IOException {
+        Set<Labels> series = new HashSet<>();
+        pushed.values().forEach(family -> family.values().forEach(one -> series.add(Labels.of(one.labels()))));
+        for (GroupingKey other : keys(tenant)) {
+            if (other.overlaps(key) && series.stream().anyMatch(other::covers)) {
+                for (Stored group : find(new PushedGroups.Id(tenant, other.hash()))) {
+                    for (Labels labels :
+                            PushedGroup.read(group.pieces()).samples().keySet()) {
+                        if (series.contains(labels)) {
+                            throw new WireException("the group " + other.path() + " has the series " + labels
+                                    + " too: delete that group, or add a label");
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    private List<Stored> find(PushedGroups.Id id) {
+        return entries.lookUp(id.tenant(), new PushLookup.OneGroup(id)).all();
+    }
+
+    private Optional<Set<GroupingKey>> knownKeys(int tenant) {
+        return Optional.ofNullable(keys.get(tenant)).map(SoftReference::get);
+    }
+
+    private Set<GroupingKey> keys(int tenant) throws IOException {
+        synchronized (keys) {
+            Optional<Set<GroupingKey>> known = knownKeys(tenant);
+            if (known.isPresent()) {
+                return known.get();
+            }
+            Set<GroupingKey> all = ConcurrentHashMap.newKeySet();
+            for (Optional<Long> next = Optional.of(0L); next.isPresent(); ) {
+                Listed page = list(tenant, next.get(), PAGE_GROUPS);
+                page.groups().forEach(group -> all.add(group.key()));
+                next = page.next();
+            }
+            keys.put(tenant, new SoftReference<>(all));
+            return all;
+        }
+    }
+
+    /** Notes that another node takes the pushes. */
+    void handOver() {
+        keys.clear();
     }
 
     /** Deletes a group, if it exists, and ends its series. */
@@ -106,8 +163,7 @@ public final class Pushgateway {
         Stripe stripe = stripes.get(Math.floorMod(id.hashCode(), STRIPES));
         synchronized (stripe) {
             for (int i = 0; i < ATTEMPTS; i++) {
-                List<Stored> found =
-                        entries.lookUp(tenant, new PushLookup.OneGroup(id)).all();
+                List<Stored> found = find(id);
                 Optional<PushedGroup> old = found.isEmpty()
                         ? Optional.empty()
                         : Optional.of(PushedGroup.read(found.get(0).pieces()));
@@ -121,6 +177,8 @@ public final class Pushgateway {
                 long revision = found.isEmpty() ? 0 : found.get(0).revision();
                 List<String> text = next.isEmpty() ? List.of() : next.get().pieces();
                 if (commit(new PushGroup(tenant, id.key(), revision, text))) {
+                    knownKeys(tenant)
+                            .ifPresent(all -> next.ifPresentOrElse(one -> all.add(key), () -> all.remove(key)));
                     stripe.lastMillis = Math.max(clock.getAsLong(), stripe.lastMillis + 1);
                     next.ifPresent(one -> describe(tenant, one));
                     return store(tenant, samples, stripe.lastMillis);

@@ -30,10 +30,11 @@ public record Formats(List<String> protocols, String escaping, boolean isLegacy)
 
     /** Reads the members that a job and {@code global} both have. */
     static Formats read(Section config, Formats usual) {
-        for (String name : List.of("scrape_native_histograms", "convert_classic_histograms_to_nhcb")) {
-            if (config.flag(name, false)) {
-                config.unsupported(name, "scrapes keep classic histograms only: " + AGENT);
-            }
+        if (config.flag("scrape_native_histograms", false)) {
+            config.warn("scrape_native_histograms", "scrapes keep the classic buckets; for native ones, " + AGENT);
+        }
+        if (config.flag("convert_classic_histograms_to_nhcb", false)) {
+            config.unsupported("convert_classic_histograms_to_nhcb", "scrapes keep classic histograms only: " + AGENT);
         }
         // Classic histograms are scraped whatever these say.
         config.flag("always_scrape_classic_histograms", true);

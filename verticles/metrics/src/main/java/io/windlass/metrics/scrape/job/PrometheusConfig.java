@@ -2,6 +2,7 @@ package io.windlass.metrics.scrape.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
@@ -71,9 +72,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
         if (file.has("scrape_config_files")) {
             file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
         }
-        if (file.has("otlp")) {
-            file.unsupported("otlp", "OTLP has no options: set the attributes in the collector");
-        }
+        OtlpOptions.read(file.section("otlp"));
         file.end();
         return new PrometheusConfig(jobs, file);
     }

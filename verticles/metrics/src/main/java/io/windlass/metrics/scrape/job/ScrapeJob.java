@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * The targets that are scraped together, and how. Errors are {@link QueryException}s.
@@ -143,16 +144,20 @@ public record ScrapeJob(
                 && config.node().findValues("metrics_path").stream().allMatch(JsonNode::isTextual);
     }
 
-    /** Whether its requests are made with files of the node. */
-    public boolean hasSecretFiles() {
-        return !rules.options().http().files().isEmpty()
-                || sources.stream()
-                        .anyMatch(one -> one instanceof TargetSource.Listing list
-                                && !list.http().files().isEmpty());
+    /** The files of the node with which its requests are made. */
+    public Stream<String> secretFiles() {
+        return Stream.concat(
+                rules.options().http().files().stream(),
+                sources.stream()
+                        .flatMap(one -> one instanceof TargetSource.Listing list
+                                ? list.http().files().stream()
+                                : Stream.empty()));
     }
 
-    /** Whether it discovers targets in files of the node. */
-    public boolean discoversInFiles() {
-        return sources.stream().anyMatch(TargetSource.LocalFiles.class::isInstance);
+    /** The files of the node in which it discovers targets. */
+    public Stream<String> targetFiles() {
+        return sources.stream()
+                .flatMap(
+                        one -> one instanceof TargetSource.LocalFiles files ? Stream.of(files.path()) : Stream.empty());
     }
 }

@@ -27,7 +27,8 @@ slack_configs: [{api_url: 'http://a', text: '{{ query 1 }}'}] | slack_configs[0]
 slack_configs: [{api_url: 'http://a', fields: [{title: a}]}] | slack_configs[0].fields[0].value
 webhook_configs: [{url: 'ftp://a'}] | webhook_configs[0].url: it has to be an http
 webhook_configs: [{url: 'http://a', http_config: {a: 1}}] | webhook_configs[0].http_config.a:
-pagerduty_configs: [{service_key: k}] | pagerduty_configs[0].service_key: the Events API v1
+telegram_configs: [{bot_token: k}] | telegram_configs[0].chat_id: it is missing
+webhook_configs: [{url: 'http://a?b={{c}}'}] | webhook_configs[0].url: it is not a valid template
 pagerduty_configs: [{routing_key: k, severity: page}] | pagerduty_configs[0].severity:
 pagerduty_configs: [{routing_key: k, links: [{url: a}]}] | pagerduty_configs[0].links[0].url:
 email_configs: [{to: nobody}] | email_configs[0].to: "nobody" is not a list

@@ -219,4 +219,20 @@ class PushgatewayTest {
         }
         return jobs.stream().sorted().toList();
     }
+
+    @Test
+    void aSeriesOfAnotherGroupIsRefusedUntilThatGroupHasGone() throws IOException {
+        GroupingKey host = GroupingKey.parse("job/backup/host/a");
+        push(0, BACKUP, true, "size{host=\"a\"} 1");
+        push(0, host, true, "age 2");
+        push(1, host, true, "size 2");
+
+        assertThrows(WireException.class, () -> push(0, BACKUP, false, "age{host=\"a\"} 1"));
+        gateway.handOver();
+        assertThrows(WireException.class, () -> push(0, host, true, "size 2"));
+        gateway.delete(0, BACKUP);
+        clock.addAndGet(1_000);
+        push(0, host, true, "size 2");
+        assertEquals("size{host=\"a\", job=\"backup\"} 2\n", visible(0));
+    }
 }

@@ -57,7 +57,7 @@ class ScrapeJobTest {
                 scrape_timeout | {scrape_interval: 5s, scrape_timeout: 6s}
                 scrape_interval | scrape_interval: 15
                 scrape_protocols | scrape_protocols: [PrometheusProto]
-                scrape_native_histograms | scrape_native_histograms: true
+                convert_classic_histograms_to_nhcb | convert_classic_histograms_to_nhcb: true
                 honor_labels | honor_labels: maybe
                 body_size_limit | body_size_limit: ten
                 params.module | params: {module: http_2xx}
