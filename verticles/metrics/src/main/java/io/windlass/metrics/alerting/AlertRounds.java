@@ -8,7 +8,6 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.effect.RoundCall;
 import io.windlass.metrics.alerting.Alert.State;
-import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -41,7 +40,7 @@ public final class AlertRounds {
     private final NotificationSender courier;
     private final Deliveries deliveries;
     private final Outside outside;
-    private final Map<Integer, AlertmanagerClient> relays = new ConcurrentHashMap<>();
+
     private final Map<Integer, StaleMarkers> markers = new ConcurrentHashMap<>();
     private final Map<Integer, AlertState> boards = new ConcurrentHashMap<>();
     private final Map<Integer, Map<String, Health>> health = new ConcurrentHashMap<>();
@@ -151,15 +150,13 @@ public final class AlertRounds {
         }
         markers(tenant).retain(sources(board), now);
         settle(board, takeOver, now);
-        new Announcements(board, now).run();
-        if (!new Dispatcher(board, now, externalUrl()).run() || board.isConfigBroken()) {
-            meters.failedRounds.increment();
-        }
-        endEscalations(board, now);
+
         if (RoundCommit.log(entries, tenant, board)) {
-            deliveries.send(tenant, board, now, System.currentTimeMillis());
-            relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside, notificationMeters()))
-                    .run(board, externalUrl(), now);
+            entries.load(tenant);
+            if (!entries.update(tenant, own -> deliveries.send(tenant, own, now)) || board.isConfigBroken()) {
+                meters.failedRounds.increment();
+            }
+            entries.flush(tenant);
         } else {
             boards.remove(tenant);
             // The next round repeats the evaluations that were lost.
@@ -252,28 +249,6 @@ public final class AlertRounds {
         for (Silence silence : List.copyOf(board.silences.values())) {
             if (now - silence.end() > TimeUnit.DAYS.toMillis(5)) {
                 board.forgetSilence(silence.id());
-            }
-        }
-    }
-
-    /** Drops the due phone calls that nobody needs any more. */
-    static void endEscalations(AlertState board, long now) {
-        List<Notification> calls = board.messages.values().stream()
-                .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
-                .toList();
-        if (calls.isEmpty()) {
-            return;
-        }
-        List<SentAlert> alerts = SentAlert.all(board, "");
-        Muting muting = new Muting(board, alerts, now);
-        Set<String> audible = alerts.stream()
-                .filter(alert -> alert.firing() && !muting.isMuted(alert))
-                .map(SentAlert::key)
-                .collect(Collectors.toSet());
-        for (Notification call : calls) {
-            NotifiedGroup notice = board.notices.get(call.group());
-            if (notice == null || notice.firing().stream().noneMatch(audible::contains)) {
-                board.forgetMessage(call.id());
             }
         }
     }

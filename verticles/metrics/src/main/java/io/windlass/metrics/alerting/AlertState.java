@@ -1,7 +1,6 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Entries.Snapshot;
-import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.notify.Receivers;
 import io.windlass.metrics.alerting.routing.AlertRoute;
@@ -12,7 +11,6 @@ import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.alerting.rules.RuleFile;
 import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
-import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Json;
@@ -32,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /** The parsed alerting state of a tenant, and the changes of the current round. Not thread-safe. */
 final class AlertState {
 
-    /** The log takes this many alerts of a tenant, and as many groups and messages. */
+    /** The log takes this many alerts of a tenant. */
     static final int ENTRIES_MAX = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertState.class);
@@ -47,8 +45,6 @@ final class AlertState {
     final List<InhibitRule> inhibitions = new ArrayList<>();
     final Map<String, Silence> silences;
     final Map<String, Alert> alerts;
-    final Map<String, NotifiedGroup> notices;
-    final Map<String, Notification> messages;
 
     /** The texts of jobs that scrape targets. */
     final Map<String, String> scrapes;
@@ -59,8 +55,6 @@ final class AlertState {
 
     /** Removed entries make room only once their removal is committed. */
     private int removed;
-
-    private int addedGroups;
 
     private Snapshot snapshot;
 
@@ -102,9 +96,6 @@ final class AlertState {
         });
         this.silences = read(snapshot, Kind.SILENCE, (name, text) -> Json.read(text, Silence.class));
         this.alerts = read(snapshot, Kind.ALERT, (name, text) -> Json.read(text, Alert.class));
-        this.notices = read(snapshot, Kind.GROUP, (name, text) -> Json.read(text, NotifiedGroup.class));
-        notices.replaceAll((key, notice) -> notice.joined(snapshot.of(Kind.GROUP)));
-        this.messages = read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
     }
 
     static String file(String name) {
@@ -115,7 +106,7 @@ final class AlertState {
      * The entries of a kind; one that cannot be read is left out. It comes from a newer version, or
      * from somebody who writes entries by hand.
      */
-    private static <T> Map<String, T> read(Snapshot snapshot, Kind kind, BiFunction<String, String, T> reader) {
+    static <T> Map<String, T> read(Snapshot snapshot, Kind kind, BiFunction<String, String, T> reader) {
         return read(snapshot, snapshot.of(kind), kind, reader);
     }
 
@@ -125,11 +116,11 @@ final class AlertState {
                 .all(kind.name(), texts, (name, text) -> parse(kind, name, () -> reader.apply(name, text)));
     }
 
-    private static <T> Optional<T> parse(Kind kind, String name, Supplier<T> reader) {
+    static <T> Optional<T> parse(Kind kind, String name, Supplier<T> reader) {
         try {
             return Optional.of(reader.get());
         } catch (RuntimeException malformed) {
-            // The pages of a group are read with it. The text of an exception may quote a secret.
+            // A group begins anew. The text of an exception may quote a secret.
             if (kind != Kind.GROUP) {
                 LOG.warn("{} {} cannot be read and is left out: put it again", kind.word(), name);
             }
@@ -221,10 +212,9 @@ final class AlertState {
     void committed(Snapshot newest, boolean hasOthers) {
         snapshot = newest;
         isBehind |= hasOthers;
-        messages.keySet().retainAll(newest.of(Kind.MESSAGE).keySet());
+
         changes.clear();
         removed = 0;
-        addedGroups = 0;
     }
 
     List<Change> changes() {
@@ -234,24 +224,6 @@ final class AlertState {
     /** The number of further alerts that the log takes. */
     int alertRoom() {
         return Math.max(0, ENTRIES_MAX - alerts.size() - removed);
-    }
-
-    /** Whether the log takes a group with its messages. A refusal would fail the whole round. */
-    boolean hasRoom(NotifiedGroup notice, List<Notification> fresh) {
-        Map<String, String> entries = notice.entries();
-        long pages = entries.keySet().stream().filter(name -> !isStored(name)).count();
-        return entries.get(notice.key()).length() <= Entry.TEXT_CHARS_MAX
-                && messages.size() + fresh.size() <= ENTRIES_MAX
-                && snapshot.of(Kind.GROUP).size() + addedGroups + pages <= ENTRIES_MAX;
-    }
-
-    private boolean isStored(String group) {
-        return snapshot.of(Kind.GROUP).containsKey(group);
-    }
-
-    static boolean fits(Object entry) {
-        // The count of attempts in a message gains digits.
-        return Json.write(entry).length() <= Entry.TEXT_CHARS_MAX - 10;
     }
 
     /** Keeps an alert and notes it on the log. */
@@ -274,48 +246,12 @@ final class AlertState {
         }
     }
 
-    void note(NotifiedGroup notice) {
-        Map<String, String> entries = notice.entries();
-        notices.put(notice.key(), notice);
-        entries.forEach((name, text) -> {
-            addedGroups += isStored(name) ? 0 : 1;
-            change(Kind.GROUP, name, text);
-        });
-        forgetPages(notice.key(), entries.size() - 1);
-    }
-
-    void forgetNotice(String key) {
-        notices.remove(key);
-        change(Kind.GROUP, key, "");
-        forgetPages(key, 0);
-    }
-
-    private void forgetPages(String key, int first) {
-        for (int page = first; isStored(key + "/" + page); page++) {
-            change(Kind.GROUP, key + "/" + page, "");
-        }
-    }
-
-    void note(Notification message) {
-        if (!fits(message)) {
-            LOG.warn("a message to {} is dropped: its labels are too long", message.receiver());
-            return;
-        }
-        messages.put(message.id(), message);
-        change(Kind.MESSAGE, message.id(), Json.write(message));
-    }
-
-    void forgetMessage(String id) {
-        messages.remove(id);
-        change(Kind.MESSAGE, id, "");
-    }
-
     void forgetSilence(String id) {
         silences.remove(id);
         change(Kind.SILENCE, id, "");
     }
 
-    private void change(Kind kind, String name, String text) {
+    void change(Kind kind, String name, String text) {
         String key = kind + "/" + name;
         removed += text.isEmpty() ? 1 : 0;
         changes.remove(key);

@@ -3,200 +3,190 @@ package io.windlass.metrics.alerting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.windlass.base.wire.Urls;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.metrics.alerting.notify.LongBodies;
-import io.windlass.metrics.alerting.notify.Notification;
+import io.vertx.core.WorkerExecutor;
+import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.Notification.Way;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
-import io.windlass.metrics.alerting.notify.Receiver;
-import io.windlass.metrics.alertstore.AlertsCommand.Change;
-import io.windlass.metrics.alertstore.Entry.Kind;
-import io.windlass.metrics.config.AlertingException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the messages that are due. Thread-safe.
+ * Sends the notifications that are due, and notes what was received. It waits neither for the log nor for a receiver.
+ * Thread-safe.
  *
- * <p>Before each attempt it logs the time of the next one, at the version of the board. So a
- * replaced leader sends nothing, and a new leader waits for the attempt that the old one has begun.
- * A delivery removes the message from the log. A failure writes nothing, so it cannot bring back a
- * message that another node has delivered.
+ * <p>The attempts about one alert name at one destination form a lane. Lanes have limits of their own, so neither a
+ * storm nor a receiver that hangs holds back other pages.
  */
 final class Deliveries {
-
     private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
-    private static final int SENDING_MAX = 100;
+    private static final int LANE_MAX = 100;
 
-    /** Long bodies wait while this much is on its way. */
+    /** Mails share few connections. */
+    private static final int MAIL_LANE_MAX = 20;
+
+    /** Above this many attempts of a tenant, only idle lanes begin one. */
+    private static final int BUSY = 200;
+
+    private static final int SENDING_MAX = 1_000;
+
+    /** While this much is on its way from the node, only idle lanes begin an attempt, and only a short one. */
     private static final long SENDING_CHARS_MAX = 8 << 20;
 
-    private static final long REMOVAL_PAUSE_MILLIS = 250;
-    private static final int REMOVAL_ATTEMPTS_MAX = 2_400;
+    private static final long SHORT_CHARS = 20_000;
+
+    /** The time that a new leader leaves the old one to finish an attempt and log its receipt. */
+    private static final long ATTEMPT_MILLIS = 10_000;
+
     private static final long STOP_SECONDS = 5;
 
     private final Vertx vertx;
     private final Entries entries;
     private final NotificationSender sender;
+    private final Executor workers;
     private final NotificationMeters meters = new NotificationMeters();
     private final AtomicLong sendingChars = new AtomicLong();
-
-    /** The attempts whose outcome is not logged yet, by tenant and message id. */
-    private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
-
-    /** The messages whose receiver has asked for a pause, by the same key. */
-    private final Set<String> held = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Paging> tenants = new ConcurrentHashMap<>();
 
     Deliveries(Vertx vertx, Entries entries, NotificationSender sender) {
+        this(vertx, entries, sender, on(vertx.createSharedWorkerExecutor("notifications", 2)));
+    }
+
+    Deliveries(Vertx vertx, Entries entries, NotificationSender sender, Executor workers) {
         this.vertx = vertx;
         this.entries = entries;
         this.sender = sender;
+        this.workers = workers;
     }
 
-    /**
-     * Starts an attempt for each due message. Blocks until the attempts are logged.
-     *
-     * @param board without uncommitted changes
-     * @param roundAt the start of the round, which decides what is due
-     * @param now the time of the attempts; slow rules make it much later
-     */
-    void send(int tenant, AlertState board, long roundAt, long now) {
-        removeOrphans(board);
-        List<Notification> due =
-                due(tenant, board, roundAt).stream().map(one -> one.again(now)).toList();
-        due.forEach(board::note);
-        if (RoundCommit.log(entries, tenant, board)) {
-            due.forEach(message -> attempt(tenant, board, message, now));
-        }
+    private static Executor on(WorkerExecutor workers) {
+        return task -> workers.executeBlocking(Executors.callable(task), false);
     }
 
-    /** The messages to attempt. A storm has an event for each alert, so events come last. */
-    private List<Notification> due(int tenant, AlertState board, long roundAt) {
-        List<Notification> waiting = board.messages.values().stream()
-                .filter(message -> message.way() != Way.PART)
-                .sorted(Comparator.comparing((Notification one) -> one.way() == Way.EVENT)
-                        .thenComparingLong(Notification::firstAt))
-                .toList();
-        Map<List<Object>, Long> oldest = new HashMap<>();
-        List<Notification> due = new ArrayList<>();
-        long chars = sendingChars.get();
-        for (Notification message : waiting) {
-            if (due.size() + sending.size() >= SENDING_MAX) {
-                break;
-            }
-            boolean isNext = oldest.computeIfAbsent(lane(message), first -> message.firstAt()) == message.firstAt();
-            boolean isBusy = sending.containsKey(key(tenant, message)) || held.contains(key(tenant, message));
-            boolean hasRoom = message.parts() == null || chars + message.chars() <= SENDING_CHARS_MAX;
-            if (isNext && !isBusy && hasRoom && message.nextAt() <= roundAt) {
-                due.add(message);
-                chars += message.chars();
-            }
-        }
-        return due;
-    }
-
-    /**
-     * Names the messages that keep their order: a trigger that is retried after its resolution
-     * would open an incident for ever.
-     */
-    private static List<Object> lane(Notification message) {
-        if (message.group().isEmpty() || message.way() == Way.PHONE) {
-            return List.of(message.id());
-        }
-        String place = message.integration() == null ? message.to() : message.integration();
-        return List.of(message.receiver(), message.group(), place);
-    }
-
-    /** Removes the parts whose message has been delivered, or was never logged. */
-    private static void removeOrphans(AlertState board) {
-        board.messages.values().stream()
-                .filter(message -> LongBodies.isOrphan(message, board.messages))
-                .toList()
-                .forEach(part -> board.forgetMessage(part.id()));
+    /** Does a round of a tenant, within {@link Entries#update}; false if groups lack room. */
+    boolean send(int tenant, AlertState board, long now) {
+        return tenants.computeIfAbsent(tenant, Paging::new).round(board, now);
     }
 
     NotificationMeters meters() {
         return meters;
     }
 
-    private static String key(int tenant, Notification message) {
-        return tenant + "/" + message.id();
-    }
-
-    private void attempt(int tenant, AlertState board, Notification message, long now) {
-        Promise<Void> done = Promise.promise();
-        sending.put(key(tenant, message), done.future());
-        sendingChars.addAndGet(message.chars());
-        Runnable finish = () -> {
-            sendingChars.addAndGet(-message.chars());
-            sending.remove(key(tenant, message));
-            done.complete();
-        };
-        Receiver receiver = board.receivers.get(message.receiver());
-        try {
-            sender.send(
-                    tenant, message, board.messages, receiver, now, result -> sent(tenant, message, result, finish));
-        } catch (RuntimeException unsendable) {
-            sent(tenant, message, Sent.failed(unsendable.toString()), finish);
-        }
-    }
-
-    private void sent(int tenant, Notification message, Sent result, Runnable finish) {
-        boolean isOver = result.isDelivered() || result.isRefused() || message.isGivenUp();
-        meters.count(message.way().word(), result.isDelivered(), isOver);
-        if (!result.isDelivered()) {
-            LOG.warn(
-                    "{} to {} of receiver {} {}: {}",
-                    message.way(),
-                    Urls.masked(message.to()),
-                    message.receiver(),
-                    isOver ? "is given up" : "is sent again",
-                    result.words());
-        }
-        if (isOver) {
-            remove(tenant, message, 1, finish);
-            return;
-        }
-        if (result.retryAfterSeconds() > 0 && held.add(key(tenant, message))) {
-            vertx.setTimer(
-                    TimeUnit.SECONDS.toMillis(result.retryAfterSeconds()), timer -> held.remove(key(tenant, message)));
-        }
-        finish.run();
-    }
-
-    /** Removes a message from the log. While the log refuses, only the removal is repeated. */
-    private void remove(int tenant, Notification message, int attempt, Runnable finish) {
-        entries.submit(tenant, new Change(Kind.MESSAGE, message.id(), ""), answer -> {
-            if (answer instanceof Answer.Accepted) {
-                finish.run();
-            } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
-                vertx.setTimer(REMOVAL_PAUSE_MILLIS, timer -> remove(tenant, message, attempt + 1, finish));
-            } else {
-                LOG.warn(
-                        "the delivery of {} could not be logged and will be repeated: {}",
-                        message.id(),
-                        AlertingException.of(answer).getMessage());
-                finish.run();
-            }
-        });
-    }
-
-    /** Waits a few seconds for the attempts in flight, so that a restart does not repeat them. */
+    /** Waits a few seconds for the attempts in flight and their receipts, so that a restart does not repeat them. */
     Future<Void> drain() {
-        return Future.join(List.copyOf(sending.values()))
+        return Future.join(tenants.values().stream()
+                        .flatMap(one -> one.sending.values().stream())
+                        .toList())
                 .timeout(STOP_SECONDS, TimeUnit.SECONDS)
                 .transform(end -> Future.succeededFuture());
+    }
+
+    /** The notifications of one tenant. Only updates of its entries change them. */
+    private final class Paging {
+        private final int tenant;
+
+        private final Announcements announcements;
+        private final AlertmanagerClient relay;
+        private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
+        private final Map<String, Integer> lanes = new HashMap<>();
+        private final Queue<Consumer<NotificationLog>> outcomes = new ConcurrentLinkedQueue<>();
+
+        Paging(int tenant) {
+            this.tenant = tenant;
+            this.announcements = new Announcements(tenant, sender.outside(), meters);
+            this.relay = new AlertmanagerClient(tenant, sender.outside(), meters);
+        }
+
+        boolean round(AlertState board, long now) {
+            String url = sender.settings().externalUrl();
+            NotificationLog log = new NotificationLog(board);
+            Dispatcher dispatcher = new Dispatcher(board, log, sending.keySet(), now, url);
+            boolean hasRoom = dispatcher.run();
+            dispatcher.due.sort(Comparator.comparingLong(one -> one.receipt().dueAt()));
+            dispatcher.due.forEach(destination -> attempt(log, destination, url, now));
+            relay.run(board, url, now);
+            announcements.run(board, log.queued);
+            announcements.forgetEnded(board, dispatcher.needed, now);
+            return hasRoom;
+        }
+
+        private void attempt(NotificationLog log, Destination destination, String url, long now) {
+            Dispatcher.Group group = destination.group();
+            String lane =
+                    destination.key() + "/" + group.audible().get(0).labels().get("alertname");
+            int inLane = lanes.getOrDefault(lane, 0);
+            int laneMax = destination.integration().way() == Way.EMAIL ? MAIL_LANE_MAX : LANE_MAX;
+            if (inLane >= laneMax || sending.size() >= (inLane == 0 ? SENDING_MAX : BUSY)) {
+                return;
+            }
+            AlertGroup news = destination.news(url, now);
+            long chars = news.chars();
+            if (sendingChars.get() > SENDING_CHARS_MAX && (inLane > 0 || chars > SHORT_CHARS)) {
+                return;
+            }
+            Promise<Void> done = Promise.promise();
+            sending.put(group.key() + destination.key(), done.future());
+            lanes.put(lane, inLane + 1);
+            sendingChars.addAndGet(chars);
+            log.put(
+                    group.key(),
+                    destination.key(),
+                    destination
+                            .receipt()
+                            .dueAt(now + ATTEMPT_MILLIS, destination.receipt().failures()));
+            long start = System.nanoTime();
+            Consumer<Sent> onSent = sent -> note(later -> {
+                sending.remove(group.key() + destination.key());
+                lanes.compute(lane, (same, count) -> count == 1 ? null : count - 1);
+                sendingChars.addAndGet(-chars);
+                destination.note(later, sent, now, now + (System.nanoTime() - start) / 1_000_000);
+                count(destination, sent, now);
+                done.complete();
+            });
+            workers.execute(
+                    () -> sender.send(tenant, destination.integration(), news, destination.recipients(), onSent));
+        }
+
+        private void count(Destination destination, Sent sent, long sentAt) {
+            boolean isLast = destination.isLastAttempt(sentAt);
+            meters.count(destination.integration().way().word(), sent.isDelivered(), isLast);
+            if (!sent.isDelivered()) {
+                LOG.warn(
+                        "a notification to {} {}: {}",
+                        destination.key(),
+                        isLast ? "is given up" : "is sent again",
+                        sent.words());
+            }
+        }
+
+        /** Notes an outcome on a worker, in one update with the others that have come by then. */
+        private void note(Consumer<NotificationLog> outcome) {
+            outcomes.add(outcome);
+            workers.execute(() -> {
+                if (!outcomes.isEmpty()) {
+                    entries.update(tenant, this::noteOutcomes);
+                }
+            });
+        }
+
+        private Void noteOutcomes(AlertState board) {
+            NotificationLog log = new NotificationLog(board);
+            while (!outcomes.isEmpty()) {
+                outcomes.remove().accept(log);
+            }
+            return null;
+        }
     }
 }

@@ -1,112 +1,162 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.NotifiedGroup.Receipt;
 import io.windlass.metrics.alerting.NotifiedGroup.Timer;
-import io.windlass.metrics.alerting.NotifiedGroup.Told;
-import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.Integration;
-import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.routing.RouteNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Decides which alert groups are due for a notification, by the timing of Alertmanager.
+ * Decides which destinations are due for a notification, by the timing of Alertmanager.
  *
- * <p>A group begins with its first firing alert. It is flushed after {@code group_wait} and then
- * after every {@code group_interval}, and ends with the flush at which none of its alerts fires. A
- * flush notifies if an alert has begun or ended, or if {@code repeat_interval} has passed. Only a
- * flush that has something to do is logged, before its time, so a new leader keeps to it.
+ * <p>A group begins with its first firing alert. It is flushed after {@code group_wait} and then after every {@code
+ * group_interval}. From a flush on, a destination is owed a notification for as long as its receipt differs from the
+ * group. The group ends once none of its alerts fires and nothing is owed. Only a flush that has something to do is
+ * logged, before its time, so a new leader keeps to it.
  */
 final class Dispatcher {
+
+    /** The destinations to attempt now. */
+    final List<Destination> due = new ArrayList<>();
+
+    /** The alerts whose end a destination may still have to learn. */
+    final Set<String> needed = new HashSet<>();
+
     private final AlertState board;
+    private final NotificationLog log;
+    private final Set<String> sending;
     private final long now;
-    private final String externalUrl;
     private final List<SentAlert> alerts;
     private final Muting muting;
 
-    /** The alerts whose end a receiver may still have to learn. */
-    private final Set<String> needed = new HashSet<>();
-
-    private boolean lacksRoom;
+    /** The ways on which 0.3.0 has left messages undelivered, by group. */
+    private final Map<String, Set<String>> undelivered = new HashMap<>();
 
     /**
-     * A group with the alerts that a flush would pass on.
+     * The present state of a group.
      *
-     * @param firing without muted alerts, as {@code resolved}
-     * @param ended the keys of all alerts that have ended since the last flush
-     * @param isOver whether none fires, not even a muted one
+     * @param audible its alerts that are not muted
+     * @param firing the keys of those among them that fire
+     * @param ended its resolved alerts, muted or not
      */
-    private record Group(
+    record Group(
+            String key,
             RouteNode route,
-            NotifiedGroup notice,
-            List<SentAlert> firing,
-            List<SentAlert> resolved,
-            Set<String> ended,
-            boolean isOver) {}
+            Map<String, String> labels,
+            List<SentAlert> audible,
+            Set<String> firing,
+            List<SentAlert> ended) {}
 
-    Dispatcher(AlertState board, long now, String externalUrl) {
+    /** Prepares a round; {@code sending} has the key of the group and of the destination for each attempt in flight. */
+    Dispatcher(AlertState board, NotificationLog log, Set<String> sending, long now, String externalUrl) {
         this.board = board;
+        this.log = log;
+        this.sending = sending;
         this.now = now;
-        this.externalUrl = externalUrl;
         this.alerts = SentAlert.all(board, externalUrl);
         this.muting = new Muting(board, alerts, now);
     }
 
-    /** Adds the due notifications to the board; false if some have to wait for room on the log. */
+    /** Advances all groups; false if some have to wait for room. */
     boolean run() {
-        Set<String> seen = new HashSet<>();
+        log.queued
+                .values()
+                .forEach(one -> undelivered
+                        .computeIfAbsent(one.group(), first -> new HashSet<>())
+                        .add(one.way()));
+
+        Map<String, NotifiedGroup> unseen = new HashMap<>(log.groups);
         Collection<RoutedGroup> groups = RoutedGroup.all(board, alerts);
-        lacksRoom = RoutedGroup.isFull(groups);
+        boolean hasRoom = !RoutedGroup.isFull(groups);
         for (RoutedGroup routed : groups) {
             Map<String, String> labels = routed.labels().asMap();
             String key = NotifiedGroup.key(routed.route().id(), labels);
-            seen.add(key);
-            NotifiedGroup notice = board.notices.get(key);
-            if (notice != null) {
-                advance(routed, notice);
-            } else if (routed.alerts().stream().anyMatch(SentAlert::firing)) {
-                advance(routed, NotifiedGroup.begun(routed.route().id(), labels, now));
+            if (unseen.containsKey(key)) {
+                advance(key, routed, unseen.remove(key));
+            } else if (!log.hasRoom()) {
+                hasRoom = false;
+            } else if (routed.alerts().stream().anyMatch(SentAlert::firing) || undelivered.containsKey(key)) {
+                advance(
+                        key,
+                        routed,
+                        new NotifiedGroup(routed.route().id(), labels, new Timer(now, 0, true, false), Map.of()));
             }
         }
-        for (String key : List.copyOf(board.notices.keySet())) {
+        unseen.forEach((key, notice) -> {
             // A group whose route is gone stays while its alerts do, in case the route comes back.
-            if (!seen.contains(key) && board.notices.get(key).firing().stream().noneMatch(board.alerts::containsKey)) {
-                board.forgetNotice(key);
+            if (notice.firing().noneMatch(board.alerts::containsKey)) {
+                log.remove(key);
             }
-        }
-        for (String key : List.copyOf(board.alerts.keySet())) {
-            Alert alert = board.alerts.get(key);
-            if (alert.state() == State.RESOLVED
-                    && now - alert.endsAt() > Evaluation.KEPT_MILLIS
-                    && !needed.contains(key)) {
-                board.forget(alert);
-            }
-        }
-        return !lacksRoom;
+        });
+        return hasRoom;
     }
 
-    private void advance(RoutedGroup routed, NotifiedGroup notice) {
+    private void advance(String key, RoutedGroup routed, NotifiedGroup notice) {
         Timer timer = notice.timer();
+        RouteNode.Policy policy = routed.route().policy();
         long next = timer.isWaiting() ? firstFlush(routed) : nextFlush(routed.route(), timer);
-        long due = timer.dueAt() == 0 ? next : Math.min(timer.dueAt(), next);
-        Group group = group(routed, notice, Math.max(now, due));
-        needed.addAll(group.ended());
-        if (due <= now && (timer.dueAt() != 0 || hasWork(group, now))) {
-            flush(group, false);
-        } else if (group.isOver()
-                && routed.route().policy().resolvesAtOnce()
-                && !timer.hasEnded()
-                && !timer.isWaiting()) {
-            flush(group, true);
-        } else if (due > now && due != timer.dueAt() && hasWork(group, due)) {
-            keep(notice.dueAt(due), List.of());
+        long flushAt = timer.dueAt() == 0 ? next : Math.min(timer.dueAt(), next);
+        Group group = group(key, routed);
+        List<Destination> destinations = destinations(group, notice);
+        boolean isOver = group.ended().size() == routed.alerts().size();
+        boolean hasWork = timer.isWaiting() ? !isOver : isOver || hasWork(group, destinations, flushAt);
+        boolean isFlush = flushAt <= now && (hasWork || timer.dueAt() != 0);
+        if (isFlush) {
+            timer = new Timer(now, 0, isOver, timer.hasEnded() && !isOver);
+        } else if (isOver && policy.resolvesAtOnce() && !timer.hasEnded() && !timer.isWaiting()) {
+            // The group lingers for an interval, in case its alerts come back.
+            timer = new Timer(now, now + policy.intervalMillis(), true, true);
+            isFlush = true;
+        } else if (hasWork) {
+            timer = new Timer(timer.flushedAt(), flushAt, timer.isWaiting(), timer.hasEnded());
         }
+        Map<String, Receipt> receipts = new HashMap<>();
+        for (Destination destination : destinations) {
+            // An attempt may have been in flight at the last flush of a group.
+            boolean isLeft = isOver && timer.isWaiting() && destination.hasNews(now);
+            receipts.put(destination.key(), advance(destination, isFlush || isLeft));
+        }
+        if (isOver && timer.dueAt() == 0 && receipts.values().stream().noneMatch(Receipt::isOwed)) {
+            log.remove(key);
+        } else {
+            log.put(key, notice.with(timer, receipts));
+        }
+    }
+
+    private Receipt advance(Destination before, boolean isFlush) {
+        Receipt receipt = before.receipt();
+        for (SentAlert alert : before.group().ended()) {
+            if (before.lacksEnd(alert) && (!receipt.isOwed() || receipt.firing().contains(alert.key()))) {
+                needed.add(alert.key());
+            }
+        }
+        if (!(isFlush || isDue(receipt)) || sending.contains(before.group().key() + before.key())) {
+            return receipt;
+        }
+        Destination after = before.flushed(now);
+        if (isDue(after.receipt())) {
+            due.add(after);
+        }
+        return after.receipt();
+    }
+
+    private boolean isDue(Receipt receipt) {
+        return receipt.isOwed() && receipt.dueAt() <= now;
+    }
+
+    private static boolean hasWork(Group group, List<Destination> destinations, long at) {
+        return destinations.stream()
+                .filter(one -> !one.receipt().isOwed())
+                .anyMatch(one -> one.hasNews(at) || group.ended().stream().anyMatch(one::lacksEnd));
     }
 
     /** An alert that is older than {@code group_wait} when it arrives has waited enough. */
@@ -128,117 +178,44 @@ final class Dispatcher {
         return timer.flushedAt() + intervals * interval;
     }
 
-    private Group group(RoutedGroup routed, NotifiedGroup notice, long at) {
-        boolean isInTime = routed.route().schedule().mutedBy(at).isEmpty();
-        Set<String> told = new HashSet<>(notice.firing());
-        List<SentAlert> firing = new ArrayList<>();
-        List<SentAlert> resolved = new ArrayList<>();
-        Set<String> ended = new HashSet<>();
-        for (SentAlert alert : routed.alerts()) {
-            if (!alert.firing()) {
-                if (!told.contains(alert.key())
-                        && alert.alert().endsAt() <= notice.timer().flushedAt()) {
-                    continue;
-                }
-                ended.add(alert.key());
-            }
-            if (isInTime && !muting.isMuted(alert)) {
-                (alert.firing() ? firing : resolved).add(alert);
-            }
-        }
-        boolean isOver = routed.alerts().stream().noneMatch(SentAlert::firing);
-        return new Group(routed.route(), notice, firing, resolved, ended, isOver);
-    }
-
-    private boolean hasWork(Group group, long at) {
-        return group.notice().timer().isWaiting()
-                || group.isOver()
-                || !group.ended().isEmpty()
-                || hasNews(group, true, at)
-                || (!integrations(group, false).isEmpty() && hasNews(group, false, at));
-    }
-
-    /** Whether a flush notifies the integrations with or without {@code send_resolved}. */
-    private static boolean hasNews(Group group, boolean sendsResolved, long at) {
-        Told told = group.notice().told(sendsResolved);
-        if (group.firing().isEmpty()) {
-            return !group.resolved().isEmpty() && !told.firing().isEmpty();
-        }
-        return !new HashSet<>(told.firing()).containsAll(keys(group.firing()))
-                || (sendsResolved && !group.resolved().isEmpty())
-                || at - told.at() >= group.route().policy().repeatMillis();
-    }
-
-    private static List<String> keys(List<SentAlert> alerts) {
-        return alerts.stream().map(SentAlert::key).toList();
-    }
-
-    private List<Integration> integrations(Group group, boolean sendsResolved) {
-        Receiver receiver = board.receivers.get(group.route().receiver());
-        return receiver == null
-                ? List.of()
-                : receiver.integrations().stream()
-                        .filter(one -> one.sendsResolved() == sendsResolved)
-                        .toList();
-    }
-
-    private void flush(Group group, boolean isEarly) {
-        NotifiedGroup before = group.notice();
-        if (board.messages.size() >= AlertState.ENTRIES_MAX) {
-            // Spares the rendering, which each round would repeat.
-            lacksRoom = true;
-            return;
-        }
-        List<Notification> messages = new ArrayList<>();
-        Told told = tell(group, true, messages);
-        Told others = integrations(group, false).isEmpty() ? null : tell(group, false, messages);
-        // The end of a muted alert is not sent. If it fires again, that is news.
-        List<String> left = told.firing().stream()
-                .filter(key -> !group.ended().contains(key))
+    private Group group(String key, RoutedGroup routed) {
+        boolean isInTime = routed.route().schedule().mutedBy(now).isEmpty();
+        List<SentAlert> audible = routed.alerts().stream()
+                .filter(alert -> isInTime && !muting.isMuted(alert))
                 .toList();
-        NotifiedGroup after = before.flushed(new Told(left, told.at()), others, !messages.isEmpty(), now);
-        if (isEarly) {
-            keep(after.lingeringUntil(now + group.route().policy().intervalMillis()), messages);
-        } else if (keep(after, messages) && group.isOver()) {
-            board.forgetNotice(after.key());
-        }
+        return new Group(
+                key,
+                routed.route(),
+                routed.labels().asMap(),
+                audible,
+                keys(audible.stream().filter(SentAlert::firing)),
+                routed.alerts().stream().filter(alert -> !alert.firing()).toList());
     }
 
-    /** Adds the notifications for one class of integrations, and returns what they then know. */
-    private Told tell(Group group, boolean sendsResolved, List<Notification> messages) {
-        if (!hasNews(group, sendsResolved, now)) {
-            return group.notice().told(sendsResolved);
-        }
-        List<SentAlert> all = new ArrayList<>(group.firing());
-        all.addAll(sendsResolved ? group.resolved() : List.of());
-        if (!all.isEmpty()) {
-            // The ids do not depend on the time: a round that was logged in part is planned again.
-            long firedAt =
-                    all.stream().mapToLong(one -> one.alert().firedAt()).min().orElseThrow();
-            AlertGroup news = new AlertGroup(
-                    group.route().receiver(),
-                    group.notice().key(),
-                    group.route()
-                            .groupKey(group.notice().labels(), group.notice().key()),
-                    group.notice().labels(),
-                    all.stream().map(SentAlert::grouped).toList(),
-                    firedAt + "/" + group.notice().count(),
-                    externalUrl,
-                    now);
-            integrations(group, sendsResolved).forEach(one -> messages.addAll(one.notifications(news)));
-        }
-        return new Told(keys(group.firing()), now);
+    private static Set<String> keys(Stream<SentAlert> alerts) {
+        return alerts.map(SentAlert::key).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Logs a group after its notifications, unless the log has no room for them. */
-    private boolean keep(NotifiedGroup notice, List<Notification> messages) {
-        if (!board.hasRoom(notice, messages)) {
-            lacksRoom = true;
-            needed.addAll(notice.firing());
-            return false;
+    private List<Destination> destinations(Group group, NotifiedGroup notice) {
+        Receiver receiver = board.receivers.get(group.route().receiver());
+        List<Destination> all = new ArrayList<>();
+        for (Integration integration : receiver == null ? List.<Integration>of() : receiver.integrations()) {
+            String key = group.route().receiver() + "/" + integration.key();
+            Receipt receipt = notice.receipt(key);
+            if (undelivered
+                    .getOrDefault(group.key(), Set.of())
+                    .contains(integration.way().name())) {
+                receipt = receipt.with(keys(group.audible().stream()), true).dueAt(now + integration.delayMillis(), 0);
+            }
+            String prefix = key + " ";
+            all.add(new Destination(
+                    group, key, integration, to -> !notice.receipts().containsKey(prefix + to), receipt));
+            notice.receipts().forEach((other, own) -> {
+                if (other.startsWith(prefix)) {
+                    all.add(new Destination(group, other, integration, to -> other.equals(prefix + to), own));
+                }
+            });
         }
-        messages.forEach(board::note);
-        board.note(notice);
-        return true;
+        return all;
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.base.wire.Urls;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
 import io.windlass.metrics.alerting.notify.Receiver;
@@ -18,7 +19,6 @@ import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,6 +48,7 @@ public final class ReceiversApi {
 
     public AlertResponse put(AlertRequest query) {
         ObjectNode body = PartsApi.body(query);
+        keepUrl(body, Json.tree(of(query, Kind.RECEIVER).getOrDefault(query.name(), "{}")));
         String text = Receivers.stored(body);
         PartsApi.checkSize(text);
         List<String> warnings = check(query, body);
@@ -62,6 +63,16 @@ public final class ReceiversApi {
         ObjectNode shown = shown(query.name(), text);
         warnings.forEach(warning -> shown.withArray("warnings").add(warning));
         return AlertResponse.ok(shown);
+    }
+
+    /** A {@code webhook.url} that comes back as it was shown keeps its path. */
+    private static void keepUrl(JsonNode body, JsonNode stored) {
+        JsonNode shown = Receivers.masked(stored).at("/webhook/url");
+        if (body.path("webhook") instanceof ObjectNode webhook
+                && shown.equals(webhook.get("url"))
+                && !Urls.hasMask(shown.asText())) {
+            webhook.set("url", stored.at("/webhook/url"));
+        }
     }
 
     /** Returns the warnings of a definition that can be stored. */
@@ -105,28 +116,31 @@ public final class ReceiversApi {
             throw AlertingException.unknown("there is no receiver with this name");
         }
         long now = System.currentTimeMillis();
-        AlertGroup group = testGroup(query.name(), now);
-        Map<String, Notification> messages = new LinkedHashMap<>();
-        receiver.integrations().stream()
-                .flatMap(integration -> integration.notifications(group).stream())
-                .forEach(message -> messages.put(message.id(), message));
+        AlertGroup group = testGroup(query.name(), true, now);
         List<CompletableFuture<Trial>> trials = new ArrayList<>();
-        for (Notification message : messages.values()) {
-            if (message.way() != Notification.Way.PART) {
-                trials.add(trial(
-                        message.way().word(),
-                        message.to(),
-                        done -> rounds.courier().send(tenant, message, messages, receiver, now, done)));
-            }
+        for (Integration integration : receiver.integrations()) {
+            trials.add(trial(tenant, integration, group));
         }
         if (receiver.alertmanager() != null) {
             trials.add(handOver(tenant, receiver.alertmanager().url(), group));
         }
-        return AlertResponse.ok(
-                Map.of("messages", trials.stream().map(CompletableFuture::join).toList()));
+        List<Trial> results =
+                new ArrayList<>(trials.stream().map(CompletableFuture::join).toList());
+        for (int i = 0; i < receiver.integrations().size(); i++) {
+            Integration integration = receiver.integrations().get(i);
+            if (integration.way() == Notification.Way.PAGERDUTY
+                    && results.get(i).delivered()) {
+                Trial end = trial(tenant, integration, testGroup(query.name(), false, now))
+                        .join();
+                if (!end.delivered()) {
+                    results.set(i, new Trial(end.way(), end.to(), true, "the incident is still open: " + end.result()));
+                }
+            }
+        }
+        return AlertResponse.ok(Map.of("messages", results));
     }
 
-    private AlertGroup testGroup(String receiver, long now) {
+    private AlertGroup testGroup(String receiver, boolean isFiring, long now) {
         Map<String, String> labels = Map.of("alertname", "Test");
         Map<String, String> annotations = Map.of("summary", "This is a test of " + receiver);
         return new AlertGroup(
@@ -134,7 +148,7 @@ public final class ReceiversApi {
                 "test",
                 "{}/test:{alertname=\"Test\"}",
                 labels,
-                List.of(new GroupedAlert(labels, annotations, true, now, 0, "", "1")),
+                List.of(new GroupedAlert(labels, annotations, isFiring, now, now, "", "1")),
                 Long.toString(now),
                 rounds.courier().settings().externalUrl(),
                 now);
@@ -144,6 +158,13 @@ public final class ReceiversApi {
         long now = group.now();
         var call = AlertmanagerClient.call(tenant, url, group.alerts(), now);
         return trial("alertmanager", url, done -> rounds.outside().send(call, result -> done.accept(Sent.of(result))));
+    }
+
+    private CompletableFuture<Trial> trial(int tenant, Integration integration, AlertGroup group) {
+        return trial(
+                integration.way().word(),
+                integration.notifications(group).get(0).to(),
+                done -> rounds.courier().send(tenant, integration, group, to -> true, done));
     }
 
     private static CompletableFuture<Trial> trial(String way, String to, Consumer<Consumer<Sent>> send) {

@@ -47,13 +47,12 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
     private static String masked(Entry entry) {
         // The integrations of Alertmanager have secrets in many members.
         boolean hasSecrets = switch (entry.id().kind()) {
-            case RECEIVER -> entry.text().contains("_configs\":");
-            case MESSAGE -> entry.text().contains(",\"integration\":\"pagerduty/");
+            case RECEIVER ->
+                entry.text().contains("_configs\":") || entry.text().contains("\"webhook\":");
+            case MESSAGE -> true;
             default -> entry.id().kind().isInternal();
         };
-        return hasSecrets
-                ? "<secret>"
-                : Urls.masked(entry.text()).replaceAll("\"secret\":\"whsec_[^\"]*", "\"secret\":\"<secret>");
+        return hasSecrets ? "<secret>" : Urls.masked(entry.text());
     }
 
     private static Shown shown(EntryIndex.Listed listed, Function<Entry, String> texts) {

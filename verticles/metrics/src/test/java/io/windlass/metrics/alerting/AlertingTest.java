@@ -1,13 +1,13 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleFile;
@@ -96,10 +96,10 @@ class AlertingTest {
         disk("a", 0.95);
         watched.pass(100);
 
-        List<String> told = watched.events.stream().map(Notification::to).toList();
+        List<String> told = watched.events.stream().map(Announcement::event).toList();
         assertEquals(List.of("alert.firing", "alert.resolved", "alert.firing"), told);
-        assertEquals(3, watched.events.stream().map(Notification::id).distinct().count());
-        JsonNode data = Json.tree(watched.events.get(1).body());
+        assertEquals(3, watched.events.stream().map(Announcement::id).distinct().count());
+        JsonNode data = Json.tree(JsonWriter.write(watched.events.get(1).data()).toString());
         assertEquals("DiskFull", data.path("alert").asText());
         assertEquals("a", data.at("/labels/host").asText());
         assertTrue(data.has("ended_at"));
@@ -192,9 +192,11 @@ class AlertingTest {
         assertEquals("firing", body.path("status").asText());
         assertEquals("a", body.path("alerts").get(0).path("labels").path("host").asText());
         assertEquals("Alert. a is 95% full.", watched.messages.get(1).body());
-        assertEquals(
-                120_000,
-                watched.messages.get(2).nextAt() - watched.messages.get(1).nextAt());
+        watched.pass(99);
+        assertEquals(2, watched.messages.size());
+        watched.restart();
+        watched.pass(1);
+        assertEquals("+15552", watched.messages.get(2).to());
     }
 
     @Test
@@ -202,14 +204,10 @@ class AlertingTest {
         watched.put(Kind.RECEIVER, "oncall", "{\"phone\":{\"to\":[\"+15551\",\"+15552\"]}}");
         disk("a", 0.95);
         watched.pass(120);
-        Notification second = watched.messages.get(1);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
-        assertTrue(watched.board().messages.containsKey(second.id()));
-
         disk("a", 0.5);
-        watched.pass(60);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
-        assertFalse(watched.board().messages.containsKey(second.id()));
+        watched.pass(600);
+
+        assertEquals(List.of("+15551: "), watched.told());
     }
 
     @Test
@@ -315,15 +313,6 @@ class AlertingTest {
 
         assertThrows(QueryException.class, () -> watched.pass(1));
         assertEquals(List.of("Full FIRING", "Full FIRING"), watched.states());
-    }
-
-    @Test
-    void aMessageAboutALongAlertFitsTheLog() {
-        watched.put(Kind.RECEIVER, "oncall", "{\"webhook\":{\"url\":\"http://127.0.0.1:9/\"}}");
-        watched.rules(DISK.replace("full\"", "x".repeat(11_000) + "\""));
-        disk("a", 0.95);
-        watched.pass(120);
-        assertTrue(AlertState.fits(watched.messages.get(0)));
     }
 
     @Test

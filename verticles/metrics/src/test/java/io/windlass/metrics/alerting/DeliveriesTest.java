@@ -2,261 +2,337 @@ package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions.Secret;
-import io.windlass.metrics.alerting.notify.AlertGroup;
-import io.windlass.metrics.alerting.notify.GroupedAlert;
-import io.windlass.metrics.alerting.notify.Notification;
-import io.windlass.metrics.alerting.notify.Notification.Way;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.effect.MailCall;
+import io.windlass.metrics.alerting.FakeNode.Request;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
-import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
-import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes that share a log send each message once, unless its delivery was never logged. */
+/** Only an answer counts as received, and each attempt tells the present state. */
 class DeliveriesTest {
-    private static final long START = 1_800_000_000_000L;
-    private static final String URL = "http://127.0.0.1:9/";
+    private static final String HOOK = "webhook_configs: [{url: 'http://127.0.0.1:9/'}]";
 
     private final Vertx vertx = Vertx.vertx();
     private final FakeNode node = new FakeNode();
-    private final Entries entries = node.entries(vertx);
-    private final Deliveries first = leader();
-    private final Deliveries second = leader();
+    private Entries entries;
+    private Deliveries leader;
+    private long now = 1_800_000_000_000L;
+
+    @BeforeEach
+    void begin() {
+        takeOver();
+        receiver(HOOK, "alertname");
+    }
 
     @AfterEach
     void close() {
         vertx.close().await();
     }
 
-    private Deliveries leader() {
-        NotifierSettings ways = new NotifierSettings(
-                Optional.empty(), "", new NotifierSettings.Phone(URL, "", Secret.of("token"), "+1000"), "");
-        return new Deliveries(vertx, entries, new NotificationSender(node, ways));
+    private void takeOver() {
+        entries = node.entries(vertx);
+        var phone = new NotifierSettings.Phone("http://127.0.0.1:9/", "", Secret.of("token"), "+1000");
+        leader = new Deliveries(
+                vertx,
+                entries,
+                new NotificationSender(node, new NotifierSettings(Optional.empty(), "", phone, "")),
+                Runnable::run);
     }
 
-    private void log(String id, Way way, String to, String secret) {
-        Notification message = new Notification(id, way, "", "ops", to, secret, "", "Full", 0, START, START);
-        entries.change(0, new Change(Kind.MESSAGE, id, Json.write(message)));
+    private void receiver(String yaml, String groupBy) {
+        put(Kind.RECEIVER, "ops", Json.tree(yaml));
+        put(
+                Kind.ROUTE,
+                "all",
+                Map.of(
+                        "receiver",
+                        "ops",
+                        "group_by",
+                        List.of(groupBy),
+                        "group_wait_seconds",
+                        0,
+                        "group_interval_seconds",
+                        30));
     }
 
-    private AlertState board() {
-        return new AlertState(entries.load(0));
+    private void put(Kind kind, String name, Object json) {
+        entries.change(0, new Change(kind, name, Json.write(json)));
     }
 
-    private void round(Deliveries leader, int seconds) {
-        long now = START + seconds * 1_000L;
-        leader.send(0, board(), now, now);
+    private void post(String name, boolean isFiring, String... hosts) {
+        String end = Silence.time(isFiring ? now * 2 : now);
+        String body = Json.write(Stream.of(hosts)
+                .map(host -> Map.of("labels", Map.of("alertname", name, "host", host), "endsAt", end))
+                .toList());
+        entries.load(0);
+        assertEquals(List.of(), entries.update(0, board -> PostedAlerts.note(PostedAlerts.list(body), board, now)));
     }
 
-    private void call() {
-        log("m1", Way.PHONE, "+1555", "");
-        round(first, 0);
-    }
-
-    @Test
-    void aNewLeaderWaitsForTheAttemptOfTheOldOne() {
-        call();
-        round(second, 9);
-        node.requests.get(0).answer(200);
-        round(second, 100);
-
-        assertEquals(1, node.requests.size());
-    }
-
-    @Test
-    void anEntryThatNoRowCanHoldIsRefusedBeforeItReachesTheLog() {
-        for (Change change : List.of(
-                new Change(Kind.ROUTE, "n".repeat(201), "{}"),
-                new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
-                new Change(Kind.ROUTE, "\ud800", "{}"))) {
-            assertEquals(
-                    400,
-                    assertThrows(AlertingException.class, () -> entries.change(0, change))
-                            .status());
+    /** Returns the requests of these seconds. */
+    private List<Request> pass(int seconds) {
+        node.requests.clear();
+        for (int i = 0; i < seconds; i++) {
+            now += 1_000;
+            entries.load(0);
+            entries.update(0, board -> leader.send(0, board, now));
+            if (!node.isLeaderless) {
+                entries.flush(0);
+            }
         }
-        assertEquals(0, board().snapshot().version());
+        return List.copyOf(node.requests);
+    }
+
+    private Request next(int seconds) {
+        List<Request> all = pass(seconds);
+        assertEquals(1, all.size());
+        return all.get(0);
+    }
+
+    private Request page() {
+        post("Down", true, "a");
+        return next(1);
+    }
+
+    /** Answers a webhook that has these firing (+) and resolved (-) hosts. */
+    private static void answer(Request request, String hosts, int status) {
+        StringBuilder told = new StringBuilder();
+        Json.tree(request.call().body())
+                .path("alerts")
+                .forEach(one -> told.append(one.path("status").asText().equals("firing") ? "+" : "-")
+                        .append(one.at("/labels/host").asText()));
+        assertEquals(hosts, told.toString());
+        request.answer(status);
+    }
+
+    private void nothingIsLeft() {
+        assertEquals(List.of(), pass(70));
+        assertEquals(Map.of(), entries.load(0).of(Kind.GROUP));
+        assertEquals(Map.of(), entries.load(0).of(Kind.MESSAGE));
     }
 
     @Test
-    void aReplacedLeaderSendsNothing() {
-        log("m1", Way.PHONE, "+1555", "");
-        AlertState stale = board();
-        round(second, 0);
-        first.send(0, stale, START, START);
+    void aRefusedPageGoesAgainAfterTheIntervalAndOnlyWhereItIsMissing() {
+        receiver("webhook_configs: [{url: 'http://127.0.0.1:9/a'}, {url: 'http://127.0.0.1:9/b'}]", "alertname");
+        post("Down", true, "a");
+        List<Request> both = pass(1);
+        both.get(0).answer(200);
+        both.get(1).answer(404);
+        assertEquals(List.of(), pass(29));
+        takeOver();
 
-        assertEquals(1, node.requests.size());
+        Request again = next(20);
+        assertEquals(both.get(1).call().url(), again.call().url());
+        assertEquals(
+                both.get(1).call().headers().get("webhook-id"),
+                again.call().headers().get("webhook-id"));
+        again.answer(200);
+        assertEquals(List.of(), pass(100));
     }
 
     @Test
-    void anAttemptOfANodeThatDiedIsRepeatedUnderItsId() {
-        call();
-        round(second, 10);
-
-        assertEquals(2, node.requests.size());
-        HttpCall again = node.requests.get(1).call();
-        assertEquals("m1", again.headers().get("Idempotency-Key"));
-        assertEquals("Bearer token", again.headers().get("Authorization"));
-        assertEquals(Map.of("to", "+1555", "from", "+1000", "text", "Full"), Json.texts(Json.tree(again.body())));
+    void aRetryTellsThePresentStateAndNothingOnceThatIsOver() {
+        page().answer(503);
+        post("Down", true, "b");
+        answer(next(20), "+a+b", 503);
+        post("Down", false, "a", "b");
+        nothingIsLeft();
     }
 
     @Test
-    void aLateFailureDoesNotBringBackADeliveredMessage() {
-        call();
-        round(second, 10);
-        node.requests.get(1).answer(200);
-        node.requests.get(0).answer(504);
-
-        assertEquals(Set.of(), board().messages.keySet());
+    void aPageWithoutAnAnswerIsResolvedInCaseItHasArrived() {
+        Request page = page();
+        post("Down", false, "a");
+        assertEquals(List.of(), pass(5));
+        page.onResult().accept(CallResult.failed("timeout"));
+        answer(next(20), "-a", 200);
+        nothingIsLeft();
     }
 
     @Test
-    void aDeliveryIsLoggedOnceThereIsALeaderAgain() throws InterruptedException {
-        call();
+    void aPageThatOutlastsTheLastFlushOfItsGroupIsResolved() {
+        Request page = page();
+        post("Down", false, "a");
+        assertEquals(List.of(), pass(100));
+        page.answer(200);
+        answer(next(1), "-a", 200);
+        nothingIsLeft();
+    }
+
+    @Test
+    void aReceiverGetsThePauseThatItAsksFor() {
+        page().onResult().accept(new CallResult(429, JsonMembers.NONE, "", 100));
+        assertEquals(List.of(), pass(99));
+        answer(next(20), "+a", 200);
+    }
+
+    @Test
+    void anEndIsGivenUpAfterADayAndCounted() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        leader.meters().register(registry);
+        page().answer(200);
+        post("Down", false, "a");
+        answer(next(30), "-a", 500);
+        now += 86_400_000;
+        answer(next(1), "-a", 500);
+
+        nothingIsLeft();
+        assertEquals(
+                List.of(3.0, 2.0, 1.0),
+                Stream.of("", ".failed", ".dropped")
+                        .map(end -> registry.get("windlass.notifications" + end)
+                                .tag("integration", "webhook")
+                                .functionCounter()
+                                .count())
+                        .toList());
+    }
+
+    @Test
+    void aNewLeaderWaitsForTheAttemptOfTheOldOneAndThenRepeatsItUnderItsId() {
+        receiver("phone: {to: ['+1555']}", "alertname");
+        HttpCall call = page().call();
+        takeOver();
+
+        assertEquals(List.of(), pass(9));
+        assertEquals(call, next(1).call());
+        assertTrue(call.headers().containsKey("Idempotency-Key"));
+        assertEquals("Bearer token", call.headers().get("Authorization"));
+        assertEquals(
+                Map.of("to", "+1555", "from", "+1000", "text", "Alert. Down."), Json.texts(Json.tree(call.body())));
+    }
+
+    @Test
+    void aPageGoesOutOnceWhileTheLogRefusesAndItsReceiptIsLoggedLater() {
         node.isLeaderless = true;
-        node.requests.get(0).answer(200);
-        assertTrue(node.refusals.tryAcquire(30, TimeUnit.SECONDS));
+        page().answer(200);
+        assertEquals(List.of(), pass(70));
         node.isLeaderless = false;
-        round(first, 100);
-        first.drain().await();
-
-        assertEquals(1, node.requests.size());
-        assertEquals(Set.of(), board().messages.keySet());
+        assertEquals(List.of(), pass(1));
+        takeOver();
+        post("Down", false, "a");
+        answer(next(30), "-a", 200);
     }
 
     @Test
     void aStopWaitsForTheAttemptInFlight() {
-        call();
-        Future<Void> stopped = first.drain();
+        Request page = page();
+        Future<Void> stopped = leader.drain();
         assertFalse(stopped.isComplete());
-        node.requests.get(0).answer(200);
+        page.answer(200);
         stopped.await();
+    }
 
-        assertEquals(Set.of(), board().messages.keySet());
+    private static String[] hosts(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "h" + i).toArray(String[]::new);
     }
 
     @Test
-    void failuresAreRetriedAfterGrowingPausesUntilTheReceiverRefuses() {
-        call();
-        for (int due : List.of(10, 30, 70)) {
-            int before = node.requests.size();
-            node.requests.get(before - 1).answer(503);
-            round(first, due - 1);
-            assertEquals(before, node.requests.size());
-            round(first, due);
+    void aStormOfGroupsDoesNotHoldBackAnotherPageToItsReceiver() {
+        receiver(HOOK, "...");
+        post("Noise", true, hosts(300));
+        assertEquals(100, pass(2).size());
+        answer(page(), "+a", 200);
+    }
+
+    @Test
+    void aLargeGroupKeepsTheReceiptsOfManyDestinationsApart() {
+        String item = "{url: 'http://127.0.0.1:9/', max_alerts: 1}";
+        receiver("webhook_configs: [" + (item + ",").repeat(19) + item + "]", "alertname");
+        post("Down", true, hosts(900));
+        List<Request> all = pass(1);
+        for (int i = 0; i < 20; i++) {
+            all.get(i).answer(i == 7 ? 404 : 200);
         }
-        node.requests.get(3).answer(400);
+        pass(1);
+        takeOver();
 
-        assertEquals(Set.of(), board().messages.keySet());
-    }
-
-    /** Logs what the receiver "ops" makes of alerts on {@code hosts} hosts. */
-    private void tell(String definition, int hosts, boolean isFiring, int seconds) {
-        entries.change(0, new Change(Kind.RECEIVER, "ops", definition));
-        long now = START + seconds * 1_000L;
-        List<GroupedAlert> alerts = IntStream.range(0, hosts)
-                .mapToObj(i -> Map.of("alertname", "Down", "instance", "h" + i))
-                .map(labels -> new GroupedAlert(labels, Map.of(), isFiring, START, now, "", ""))
-                .toList();
-        AlertGroup group = new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now);
-        for (Notification one :
-                board().receivers.get("ops").integrations().get(0).notifications(group)) {
-            entries.change(0, new Change(Kind.MESSAGE, one.id(), Json.write(one)));
-        }
-    }
-
-    private static String pager(String key) {
-        return "{\"pagerduty_configs\":[{\"url\":\"%s\",\"routing_key\":\"%s\"}]}".formatted(URL, key);
-    }
-
-    private List<String> posted(String member) {
-        return node.requests.stream()
-                .map(one -> Json.tree(one.call().body()).path(member).asText())
-                .toList();
-    }
-
-    @Test
-    void aResolutionWaitsForTheTriggerThatIsRetriedWithTheKeyOfThatTime() {
-        tell(pager("wrong"), 1, true, 0);
-        round(first, 0);
-        node.requests.get(0).answer(503);
-        tell(pager("right"), 1, false, 5);
-        round(first, 5);
-        round(first, 10);
-        round(first, 11);
-        node.requests.get(1).answer(202);
-        round(first, 12);
-
-        assertEquals(List.of("trigger", "trigger", "resolve"), posted("event_action"));
-        assertEquals(List.of("wrong", "right", "right"), posted("routing_key"));
-    }
-
-    @Test
-    void twoThousandAlertsAreOnePostOfAnotherLeaderAndLeaveNothingBehind() {
-        tell("{\"webhook\":{\"url\":\"" + URL + "\"}}", 2_000, true, 0);
-        round(first, 0);
-        round(second, 10);
-        node.requests.get(1).answer(200);
-        round(second, 11);
-
-        assertEquals(2, node.requests.size());
+        assertEquals(2, entries.load(0).of(Kind.GROUP).size());
         assertEquals(
-                2_000,
-                Json.tree(node.requests.get(1).call().body()).path("alerts").size());
-        assertEquals(Set.of(), board().messages.keySet());
+                all.get(7).call().headers().get("webhook-id"),
+                next(50).call().headers().get("webhook-id"));
     }
 
     @Test
-    void failedAndAbandonedMessagesAreCountedByIntegration() {
-        SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        first.meters().register(registry);
-        tell(pager("key"), 1, true, 0);
-        round(first, 0);
-        node.requests.get(0).answer(500);
-        entries.change(0, new Change(Kind.RECEIVER, "ops", ""));
-        round(first, 10);
-        call();
-        node.requests.get(1).answer(200);
+    void aMailGoesAgainOnlyToTheRecipientWhoHasMissedIt() {
+        receiver("email_configs: [{to: 'a@b.c, full@b.c', from: me@b.c, smarthost: '127.0.0.1:9'}]", "alertname");
+        page().onResult()
+                .accept(new CallResult(0, new JsonMembers(Map.of(MailCall.MISSED, List.of("full@b.c"))), "452", 0));
+        Request again = next(20);
+        again.answer(200);
+        post("Down", true, "b");
 
-        Map<String, List<Integer>> counts =
-                Map.of("pagerduty", List.of(2, 2, 1), "phone", List.of(1, 0, 0), "slack", List.of(0, 0, 0));
-        counts.forEach((integration, expected) -> assertEquals(
-                expected,
-                Stream.of("", ".failed", ".dropped")
-                        .map(end -> registry.get("windlass.notifications" + end).tag("integration", integration))
-                        .map(meter -> (int) meter.functionCounter().count())
-                        .toList()));
-    }
-
-    @Test
-    void manyWebhooksGoInOneRoundAndAreSigned() {
-        for (int i = 10; i < 60; i++) {
-            log("m" + i, Way.WEBHOOK, URL, "whsec_a2V5");
-        }
-        round(first, 0);
-
-        assertEquals(50, node.requests.size());
-        // printf m10.1800000000.Full | openssl dgst -sha256 -hmac key -binary | base64
+        assertEquals(List.of("full@b.c"), ((MailCall) again.sent()).to());
         assertEquals(
-                "v1,uu/0qnqkml2x51b4+APcJpvEp+kEuOXDpASjtiUf+7I=",
-                node.requests.get(0).call().headers().get("webhook-signature"));
+                List.of("a@b.c", "full@b.c"),
+                pass(30).stream()
+                        .flatMap(one -> ((MailCall) one.sent()).to().stream())
+                        .toList());
+    }
+
+    @Test
+    void aGroupOfTheLastReleaseIsToldAgainOnlyIfItsMessageWasStillQueued() {
+        post("Down", true, "a");
+        Map<String, String> labels = Map.of("alertname", "Down");
+        String key = NotifiedGroup.key("all", labels);
+        put(
+                Kind.GROUP,
+                key,
+                Map.of(
+                        "route",
+                        "all",
+                        "labels",
+                        labels,
+                        "last_at",
+                        now,
+                        "firing",
+                        entries.load(0).of(Kind.ALERT).keySet()));
+        assertEquals(List.of(), pass(70));
+
+        put(Kind.MESSAGE, "m1", Map.of("way", "WEBHOOK", "group", key));
+        put(Kind.MESSAGE, "m2", Map.of("way", "EVENT", "to", "alert.firing", "body", "{}"));
+        answer(next(1), "+a", 200);
+        assertTrue(node.events.contains("m2"));
+
+        post("Down", false, "a");
+        entries.flush(0);
+        entries.change(0, new Change(Kind.GROUP, key, ""));
+        put(Kind.MESSAGE, "m3", Map.of("way", "WEBHOOK", "group", key));
+        answer(next(1), "-a", 200);
+        nothingIsLeft();
+    }
+
+    @Test
+    void aWebhookIsSigned() throws Exception {
+        receiver("webhook: {url: 'http://127.0.0.1:9/', secret: whsec_a2V5}", "alertname");
+        HttpCall call = page().call();
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec("key".getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+        String signed = call.headers().get("webhook-id") + "." + now / 1_000 + "." + call.body();
+
+        assertEquals(
+                "v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8))),
+                call.headers().get("webhook-signature"));
     }
 }

@@ -63,7 +63,7 @@ class DispatcherTest {
         watched.pass(100);
 
         assertEquals(List.of("6 +a", "26 +a +b", "86 +a +b", "106 -a -b"), heard());
-        assertEquals(Map.of(), watched.board().notices);
+        assertEquals(Map.of(), watched.board().snapshot().of(Kind.GROUP));
     }
 
     @Test

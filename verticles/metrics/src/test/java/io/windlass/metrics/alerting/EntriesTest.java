@@ -1,14 +1,16 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,20 +62,6 @@ class EntriesTest {
     }
 
     @Test
-    void aRoundGoesOnAfterAClientsChangeButNotAfterAnotherLeaders() {
-        for (Kind other : List.of(Kind.SILENCE, Kind.GROUP)) {
-            AlertState board = new AlertState(entries.load(0));
-            NotifiedGroup group = NotifiedGroup.begun(other.name(), Map.of(), 0);
-            board.note(group);
-            entries.change(0, new Change(other, "other", "{}"));
-
-            assertEquals(other == Kind.SILENCE, RoundCommit.log(entries, 0, board));
-            assertEquals(other == Kind.SILENCE, entries.load(0).of(Kind.GROUP).containsKey(group.key()));
-            assertFalse(board.isAt(entries.load(0).version()));
-        }
-    }
-
-    @Test
     void aShorterFileLeavesNoPieceOfTheLongerOne() {
         for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
             entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text));
@@ -82,5 +70,19 @@ class EntriesTest {
                     ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
             assertTrue(text.equals(read), "a text of " + text.length());
         }
+    }
+
+    @Test
+    void anEntryThatNoRowCanHoldIsRefusedBeforeItReachesTheLog() {
+        for (Change change : List.of(
+                new Change(Kind.ROUTE, "n".repeat(201), "{}"),
+                new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
+                new Change(Kind.ROUTE, "\ud800", "{}"))) {
+            assertEquals(
+                    400,
+                    assertThrows(AlertingException.class, () -> entries.change(0, change))
+                            .status());
+        }
+        assertEquals(0, entries.version(0));
     }
 }

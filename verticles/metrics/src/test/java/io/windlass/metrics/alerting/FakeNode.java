@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 public final class FakeNode implements Outside {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
+    final List<String> events = new CopyOnWriteArrayList<>();
 
     /** Gets a permit for each change that is refused while {@link #isLeaderless}. */
     final Semaphore refusals = new Semaphore(0);
@@ -36,7 +38,11 @@ public final class FakeNode implements Outside {
     private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
 
     /** A request to a receiver. */
-    record Request(HttpCall call, Consumer<CallResult> onResult) {
+    record Request(OutboundCall sent, Consumer<CallResult> onResult) {
+        HttpCall call() {
+            return (HttpCall) sent;
+        }
+
         void answer(int status) {
             onResult.accept(CallResult.of(status, JsonMembers.NONE));
         }
@@ -44,7 +50,12 @@ public final class FakeNode implements Outside {
 
     @Override
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
-        requests.add(new Request((HttpCall) call, onResult));
+        if (call instanceof Announcement event) {
+            events.add(event.id());
+            onResult.accept(CallResult.of(200, JsonMembers.NONE));
+        } else {
+            requests.add(new Request(call, onResult));
+        }
     }
 
     /** The entries, under the rules of the real feature. */

@@ -49,8 +49,9 @@ class TakeOverTest {
                 watched.restart();
             }
         }
-        return Stream.concat(watched.messages.stream(), watched.events.stream())
-                .map(one -> one.id() + " " + one.subject() + one.to())
+        return Stream.concat(
+                        watched.messages.stream().map(one -> one.id() + one.to()),
+                        watched.events.stream().map(one -> one.id() + one.event()))
                 .toList();
     }
 }

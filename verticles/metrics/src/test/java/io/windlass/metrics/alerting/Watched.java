@@ -1,9 +1,13 @@
 package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.kernel.effect.Announcement;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.metrics.alerting.Entries.Snapshot;
-import io.windlass.metrics.alerting.notify.LongBodies;
 import io.windlass.metrics.alerting.notify.Notification;
+import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
 import io.windlass.metrics.alerting.routing.AlertmanagerConfig;
 import io.windlass.metrics.alerting.rules.RuleFile;
 import io.windlass.metrics.alerting.rules.RuleGroup;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Alerts over metrics whose values a test sets, looked at every second without a node. */
@@ -32,9 +37,16 @@ final class Watched {
     private final Map<Kind, Map<String, String>> entries = new EnumMap<>(Kind.class);
     private final Map<Labels, Double> values = new TreeMap<>();
     final List<Notification> messages = new ArrayList<>();
-    final List<Notification> events = new ArrayList<>();
+    final List<Announcement> events = new ArrayList<>();
     final Map<Labels, Double> recorded = new TreeMap<>();
     private final List<Post> posts = new ArrayList<>();
+    private final Announcements announcements = new Announcements(
+            0,
+            (call, onResult) -> {
+                events.add((Announcement) call);
+                onResult.accept(CallResult.of(200, JsonMembers.NONE));
+            },
+            new NotificationMeters());
     private AlertState board;
     private TakeOver takeOver = new TakeOver(0, Map.of());
     private long now = START;
@@ -129,8 +141,7 @@ final class Watched {
             }
         }
         AlertRounds.settle(board, takeOver, now);
-        new Announcements(board, now).run();
-        new Dispatcher(board, now, URL).run();
+        send();
         board.changes().forEach(this::commit);
         board.committed(snapshot(), false);
     }
@@ -142,14 +153,24 @@ final class Watched {
             return;
         }
         kind.put(change.name(), change.text());
-        if (change.kind() == Kind.MESSAGE) {
-            Notification message = Json.read(change.text(), Notification.class);
-            (message.way() == Notification.Way.EVENT ? events : messages).add(message);
-            if (message.way() == Notification.Way.WEBHOOK) {
-                String body = LongBodies.joined(message, board.messages).body();
-                posts.add(new Post((now - START) / 1_000, Json.read(body, JsonNode.class)));
+    }
+
+    /** Sends to receivers that take everything at once. */
+    private void send() {
+        NotificationLog log = new NotificationLog(board);
+        Dispatcher dispatcher = new Dispatcher(board, log, Set.of(), now, URL);
+        dispatcher.run();
+        for (Destination due : dispatcher.due) {
+            for (Notification message : due.integration().notifications(due.news(URL, now))) {
+                messages.add(message);
+                if (due.integration().way() == Notification.Way.WEBHOOK) {
+                    posts.add(new Post((now - START) / 1_000, Json.read(message.body(), JsonNode.class)));
+                }
             }
+            due.note(log, Sent.DELIVERED, now, now);
         }
+        announcements.run(board, log.queued);
+        announcements.forgetEnded(board, dispatcher.needed, now);
     }
 
     /** The states of all alerts, by name. */

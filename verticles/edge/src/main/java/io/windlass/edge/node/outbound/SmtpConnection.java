@@ -1,5 +1,7 @@
 package io.windlass.edge.node.outbound;
 
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.MailCall;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -17,13 +20,18 @@ import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /**
- * A connection of Angus Mail, driven step by step: its {@code sendMessage} cannot both skip an unknown recipient and
- * wait for a busy one. The methods block, and hold the lock that Angus Mail asks for.
+ * A connection of Angus Mail, driven step by step: its {@code sendMessage} does not name the step that a relay
+ * refuses. The methods block, and hold the lock that Angus Mail asks for.
  */
 final class SmtpConnection extends SMTPTransport {
     private static final int CHALLENGE = 334;
     private static final int TEMPORARY = 400;
     private static final int PERMANENT = 500;
+    private static final int DELIVERED = 200;
+    private static final int REFUSED = 400;
+
+    private final List<String> refusals = new ArrayList<>();
+    private int status = DELIVERED;
 
     /** The subject of the last command, for messages. */
     private String step = "the connection";
@@ -94,29 +102,32 @@ final class SmtpConnection extends SMTPTransport {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the permanent refusals of recipients or of the mail, and throws at a temporary one. */
-    synchronized List<String> transfer(MailCall mail) throws MessagingException, IOException {
+    /** Hands the mail over for the recipients that the relay takes. */
+    synchronized CallResult transfer(MailCall mail) throws MessagingException, IOException {
         step = "the sender";
         require("MAIL FROM:<" + mail.from() + ">");
-        List<String> refused = new ArrayList<>();
+        List<String> missed = new ArrayList<>();
         for (String to : mail.to()) {
             step = to;
             try {
                 require("RCPT TO:<" + to + ">");
             } catch (MessagingException failure) {
-                refused.add(permanent(failure));
+                refused(failure);
+                missed.add(to);
             }
         }
-        if (refused.size() < mail.to().size()) {
+        JsonMembers members = JsonMembers.NONE;
+        if (missed.size() < mail.to().size()) {
             step = "the mail";
             try {
                 data().write(mail.content().getBytes(StandardCharsets.UTF_8));
                 finishData();
+                members = missed.isEmpty() ? members : new JsonMembers(Map.of(MailCall.MISSED, missed));
             } catch (MessagingException failure) {
-                refused.add(permanent(failure));
+                refused(failure);
             }
         }
-        return refused;
+        return new CallResult(status, members, String.join("; ", refusals), 0);
     }
 
     private void require(String command) throws MessagingException {
@@ -126,11 +137,12 @@ final class SmtpConnection extends SMTPTransport {
         }
     }
 
-    private String permanent(MessagingException failure) throws MessagingException {
-        if (failure.getCause() != null || getLastReturnCode() < PERMANENT) {
+    private void refused(MessagingException failure) throws MessagingException {
+        if (failure.getCause() != null || getLastReturnCode() < TEMPORARY) {
             throw failure;
         }
-        return describe(failure);
+        status = getLastReturnCode() < PERMANENT || status == CallResult.NONE ? CallResult.NONE : REFUSED;
+        refusals.add(describe(failure));
     }
 
     String describe(MessagingException failure) {

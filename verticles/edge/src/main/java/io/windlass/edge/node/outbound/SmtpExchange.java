@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpOptions.Tls;
-import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.MailCall;
 import io.windlass.kernel.effect.MailCall.Security;
 import jakarta.mail.MessagingException;
@@ -22,8 +21,6 @@ import javax.net.ssl.SSLSocketFactory;
 /** Hands one mail to a relay, on a worker. It dials addresses that {@link Egress} has checked. */
 final class SmtpExchange {
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int DELIVERED = 200;
-    private static final int REFUSED = 400;
 
     private final MailCall call;
     private final MailCall.Relay relay;
@@ -74,9 +71,9 @@ final class SmtpExchange {
             }
             connection.logIn(
                     relay.login(), files, isSecure || socket.getInetAddress().isLoopbackAddress());
-            String refused = String.join("; ", connection.transfer(call));
+            CallResult result = connection.transfer(call);
             quit(connection);
-            return new CallResult(refused.isEmpty() ? DELIVERED : REFUSED, JsonMembers.NONE, refused, 0);
+            return result;
         } catch (MessagingException failure) {
             return CallResult.failed(connection.describe(failure));
         }

@@ -44,7 +44,7 @@ final class SmtpExchanges {
         List<Object> relay = isOwner ? List.of(call.relay().host(), call.relay().port()) : List.of(call.tenant());
         Deque<Future<CallResult>> mails = last.computeIfAbsent(relay, first -> new ArrayDeque<>());
         Future<?> turn = mails.size() < CONNECTIONS_MAX ? Future.succeededFuture() : mails.remove();
-        Future<CallResult> result = send(call, turn, isOwner ? ownerWorkers : tenantWorkers);
+        Future<CallResult> result = turn.transform(over -> send(call, isOwner ? ownerWorkers : tenantWorkers));
         mails.add(result);
         return result.andThen(end -> {
             if (mails.remove(result) && mails.isEmpty()) {
@@ -53,15 +53,14 @@ final class SmtpExchanges {
         });
     }
 
-    /** Sends the mail once {@code turn} has ended; the wait counts towards its time. */
-    private Future<CallResult> send(MailCall call, Future<?> turn, WorkerExecutor workers) {
+    private Future<CallResult> send(MailCall call, WorkerExecutor workers) {
         MailCall.Relay relay = call.relay();
         HttpOptions.Login secrets =
                 new HttpOptions.Basic(relay.login().secret(), relay.login().password());
         HttpOptions named =
                 new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), /* followsRedirects= */ false);
         Promise<CallResult> end = Promise.promise();
-        return turn.transform(over -> SecretFiles.read(vertx, call.tenant(), named))
+        return SecretFiles.read(vertx, call.tenant(), named)
                 .map(files -> new SmtpExchange(call, files, end.future()))
                 .compose(exchange -> egress.reachable(call.tenant(), relay.host())
                         .compose(addresses -> workers.executeBlocking(

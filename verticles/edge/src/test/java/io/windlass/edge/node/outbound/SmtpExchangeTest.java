@@ -42,6 +42,7 @@ class SmtpExchangeTest {
 
     private final StrictRelay relay;
     private int tenant;
+    private Object missed;
     private String host = "localhost";
     private Tls tls = Tls.USUAL;
     private Login login = Login.NONE;
@@ -75,6 +76,7 @@ class SmtpExchangeTest {
         var server = new MailCall.Relay(host, relay.port(), security, tls, "node", login);
         CompletableFuture<CallResult> result = new CompletableFuture<>();
         CALLS.send(new MailCall(tenant, server, "node@example.org", to, "A: b\n\n.\n..c"), result::complete);
+        missed = result.join().members().values().get(MailCall.MISSED);
         return (result.join().status() + " " + result.join().trouble()).strip();
     }
 
@@ -141,9 +143,11 @@ class SmtpExchangeTest {
     }
 
     @Test
-    void anUnknownRecipientDoesNotKeepTheMailFromTheOthers() {
+    void aBusyOrUnknownRecipientDoesNotKeepTheMailFromTheOthers() {
         to = List.of("ops@example.org", "451@example.org");
         assertEquals("0 the relay refuses 451@example.org: 451 as asked", send(Security.NONE));
+        assertEquals(List.of("451@example.org"), missed);
+        assertEquals("plain\n" + LETTER, relay.letters.remove(0));
         to = List.of("550@example.org");
         assertEquals("400 the relay refuses 550@example.org: 550 as asked", send(Security.NONE));
         to = List.of("550@example.org", "ops@example.org");

@@ -8,8 +8,7 @@ import java.util.Map;
  *
  * @param key names the group on the log
  * @param groupKey names it for receivers, in the form of Alertmanager
- * @param sequence tells this notification from the group's others; it stays the same when a round
- *     is planned again
+ * @param sequence tells this notification from the group's others
  * @param externalUrl the address of the node for people; may be empty
  */
 public record AlertGroup(
@@ -29,5 +28,10 @@ public record AlertGroup(
 
     boolean isFiring() {
         return alerts.stream().anyMatch(GroupedAlert::firing);
+    }
+
+    /** About the length of its text. */
+    public long chars() {
+        return alerts.stream().mapToLong(GroupedAlert::chars).sum();
     }
 }

@@ -11,16 +11,15 @@ interface Channel {
     /**
      * A rendered message.
      *
-     * @param to shown in the log and in tests, so it has no secret but the password of a URL
-     * @param delayMillis before the first attempt
+     * @param to shown in tests, so it has no secret
      */
-    record Draft(String to, String secret, String subject, String body, long delayMillis) {
+    record Draft(String to, String subject, String body) {
         static List<Draft> one(String to, String body) {
-            return List.of(new Draft(to, "", "", body, 0));
+            return List.of(new Draft(to, "", body));
         }
     }
 
-    /** An attempt at a message whose body is whole. */
+    /** An attempt at a message. */
     record Attempt(int tenant, Notification message, NotifierSettings settings, long nowMillis) {}
 
     Way way();

@@ -101,13 +101,6 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
 
     @Override
     public OutboundCall call(Attempt attempt) throws IOException {
-        Letter rendered = Json.read(attempt.message().body(), Letter.class);
-        // The relay may have changed since the message was rendered.
-        if (relay.isEmpty()) {
-            rendered.headers().keySet().removeIf(name -> name.matches("(?i)from|sender"));
-        }
-        String from = rendered.from().isEmpty() ? letter.from() : rendered.from();
-        return new Letter(from, rendered.to(), rendered.subject(), rendered.headers(), rendered.text(), rendered.html())
-                .call(attempt, relay);
+        return Json.read(attempt.message().body(), Letter.class).call(attempt, relay);
     }
 }

@@ -73,8 +73,4 @@ public record GroupedAlert(
     long chars() {
         return FRAME_CHARS + labels.toString().length() + annotations.toString().length() + generatorUrl.length();
     }
-
-    GroupedAlert withoutAnnotations() {
-        return new GroupedAlert(labels, Map.of(), firing, startsAt, endsAt, generatorUrl, value);
-    }
 }

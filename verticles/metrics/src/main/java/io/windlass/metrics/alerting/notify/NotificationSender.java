@@ -1,33 +1,52 @@
 package io.windlass.metrics.alerting.notify;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.Future;
 import io.windlass.base.wire.Urls;
-import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.MailCall;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.alerting.notify.Notification.Way;
-import io.windlass.metrics.config.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Makes single attempts at messages. Thread-safe; its callers are workers, which may read files.
  */
 public record NotificationSender(Outside outside, NotifierSettings settings) {
     private static final int WORDS_CHARS_MAX = 300;
+    private static final int POLLS_MAX = 90;
+    private static final Executor NEXT_POLL = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
     /**
      * The outcome of an attempt.
      *
-     * @param isRefused whether another attempt is pointless
+     * @param isRefused whether the same request would fail again right away
      * @param retryAfterSeconds the pause that the other side has asked for, or 0
+     * @param isUnsure whether it may have arrived although it has failed
+     * @param missed the recipients who lack a mail that others have got
      */
-    public record Sent(boolean isDelivered, boolean isRefused, String words, long retryAfterSeconds) {
+    public record Sent(
+            boolean isDelivered,
+            boolean isRefused,
+            String words,
+            long retryAfterSeconds,
+            boolean isUnsure,
+            List<String> missed) {
+        public static final Sent DELIVERED = new Sent(true, false, "ok", 0);
+
+        Sent(boolean isDelivered, boolean isRefused, String words, long retryAfterSeconds) {
+            this(isDelivered, isRefused, words, retryAfterSeconds, false, List.of());
+        }
+
         public static Sent failed(String words) {
             return new Sent(false, false, words, 0);
         }
@@ -38,54 +57,89 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
                     result.isSuccess(),
                     result.isRefusal(),
                     result.isSuccess() ? "ok" : Texts.line(Urls.masked(words), WORDS_CHARS_MAX),
-                    result.retryAfterSeconds());
+                    result.retryAfterSeconds(),
+                    // A connection or a mail that was refused has certainly brought nothing.
+                    result.status() == CallResult.NONE && !words.contains("refuse"),
+                    List.of());
+        }
+
+        private Sent missing(Stream<?> recipients) {
+            return new Sent(
+                    false,
+                    isRefused,
+                    words,
+                    retryAfterSeconds,
+                    false,
+                    recipients.map(Object::toString).toList());
         }
     }
 
     /**
-     * Sends a message; the outcome comes once, on any thread.
+     * Renders a group and sends its messages. The outcome comes once, on any thread; it is that of a failed one, if
+     * any.
      *
-     * @param messages have the parts of its body
-     * @param receiver as it is defined at this time, or null
+     * @param recipients selects among those of a mail
      */
     public void send(
             int tenant,
-            Notification message,
-            Map<String, Notification> messages,
-            Receiver receiver,
-            long nowMillis,
+            Integration integration,
+            AlertGroup group,
+            Predicate<String> recipients,
             Consumer<Sent> onSent) {
-        OutboundCall call;
+        Future<Sent> all = Future.succeededFuture(Sent.DELIVERED);
         try {
-            Notification whole = LongBodies.joined(message, messages);
-            call = message.way() == Way.EVENT
-                    ? new Announcement(tenant, whole.id(), whole.to(), document(Json.tree(whole.body())))
-                    : channel(message, receiver).call(new Channel.Attempt(tenant, whole, settings, nowMillis));
+            for (Notification message : integration.notifications(group)) {
+                OutboundCall call =
+                        integration.channel().call(new Channel.Attempt(tenant, message, settings, group.now()));
+                Future<Sent> next =
+                        send(integration.way(), call instanceof MailCall mail ? mail.only(recipients) : call);
+                all = all.compose(one -> next.map(other -> one.isDelivered()
+                                || (!other.isDelivered() && other.missed().isEmpty())
+                        ? other
+                        : one));
+            }
         } catch (IOException missing) {
-            onSent.accept(Sent.failed(missing.getMessage()));
-            return;
-        } catch (IllegalArgumentException unsendable) {
-            onSent.accept(new Sent(false, true, unsendable.getMessage(), 0));
-            return;
+            all = Future.succeededFuture(Sent.failed(missing.getMessage()));
+        } catch (RuntimeException unsendable) {
+            all = Future.failedFuture(unsendable);
         }
-        Way way = message.way();
-        outside.send(call, result -> onSent.accept(outcome(way, result)));
+        all.otherwise(unsendable -> new Sent(false, true, unsendable.getMessage(), 0))
+                .onSuccess(onSent::accept);
     }
 
-    private static Channel channel(Notification message, Receiver receiver) {
-        if (message.integration() == null) {
-            return switch (message.way()) {
-                case EMAIL -> new PlainMail(List.of());
-                case PHONE -> new PhoneChannel(List.of(), 0);
-                default -> WebhookChannel.of(message.to(), message.secret());
-            };
+    private Future<Sent> send(Way way, OutboundCall call) {
+        if (call instanceof MailCall mail && mail.to().isEmpty()) {
+            return Future.succeededFuture(Sent.DELIVERED);
         }
-        return Optional.ofNullable(receiver).stream()
-                .flatMap(known -> known.integrations().stream())
-                .filter(integration -> integration.key().equals(message.integration()))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("its integration was removed"))
-                .channel();
+        boolean isTwilio = way == Way.PHONE && !settings.phone().account().isEmpty();
+        return answer(call)
+                .compose(result -> isTwilio
+                                && result.isSuccess()
+                                && result.members().values().get("sid") instanceof String sid
+                        ? pickUp(PhoneChannel.status((HttpCall) call, sid), POLLS_MAX)
+                        : Future.succeededFuture(outcome(way, result)));
+    }
+
+    private Future<CallResult> answer(OutboundCall call) {
+        return Future.future(promise -> outside.send(call, promise::complete));
+    }
+
+    /** Asks Twilio for the status of a call until somebody has answered it, or it has ended. */
+    private Future<Sent> pickUp(HttpCall question, int polls) {
+        return answer(question).compose(result -> {
+            String status = result.isSuccess()
+                    ? String.valueOf(result.members().values().get("status"))
+                    : result.words();
+            if (status.matches("in-progress|completed")) {
+                return Future.succeededFuture(Sent.DELIVERED);
+            }
+            if (polls == 0 || status.matches("busy|no-answer|failed|canceled")) {
+                return Future.succeededFuture(
+                        new Sent(false, true, Texts.line("the call was not answered: " + status, WORDS_CHARS_MAX), 0));
+            }
+            return Future.<Void>future(pause -> NEXT_POLL.execute(pause::complete))
+                    .compose(over -> pickUp(question, polls - 1));
+        });
     }
 
     private static Sent outcome(Way way, CallResult result) {
@@ -97,6 +151,9 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
             return new Sent(false, !mayPass, error, result.retryAfterSeconds());
         }
         Sent sent = Sent.of(result);
+        if (way == Way.EMAIL && body.get(MailCall.MISSED) instanceof List<?> missed) {
+            return sent.missing(missed.stream());
+        }
         // PagerDuty and Twilio say why they refuse. Twilio's text may name the node's account.
         Object reason = way == Way.PAGERDUTY ? body.get("errors") : null;
         if (way == Way.PHONE && body.get("code") instanceof Long code) {
@@ -107,16 +164,5 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
         }
         String words = Texts.line(sent.words() + ": " + reason, WORDS_CHARS_MAX);
         return new Sent(false, sent.isRefused(), words, sent.retryAfterSeconds());
-    }
-
-    private static Document document(JsonNode object) {
-        return out -> object.properties().forEach(one -> {
-            JsonNode value = one.getValue();
-            if (value.isObject()) {
-                out.object(one.getKey(), document(value));
-            } else {
-                out.text(one.getKey(), value.asText());
-            }
-        });
     }
 }

@@ -9,14 +9,13 @@ import io.windlass.metrics.config.Json;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Calls numbers one after another, by Twilio or by a provider that takes JSON. */
-record PhoneChannel(List<String> numbers, long pauseMillis) implements Channel {
+/** Calls a number, by Twilio or by a provider that takes JSON. */
+record PhoneChannel(String number, long delayMillis) implements Channel {
     private static final int SPOKEN_MAX = 3;
 
     /** Three of them stay within Twilio's 4,000 characters of TwiML, even if all are escaped. */
@@ -36,11 +35,7 @@ record PhoneChannel(List<String> numbers, long pauseMillis) implements Channel {
             String said = alert.annotations().getOrDefault("summary", name);
             text.append(' ').append(Texts.line(said, SUMMARY_CHARS_MAX)).append('.');
         }
-        List<Draft> calls = new ArrayList<>();
-        for (String to : numbers) {
-            calls.add(new Draft(to, "", "", text.toString(), calls.size() * pauseMillis));
-        }
-        return calls;
+        return Draft.one(number, text.toString());
     }
 
     @Override
@@ -77,6 +72,12 @@ record PhoneChannel(List<String> numbers, long pauseMillis) implements Channel {
         Map<String, String> headers = Map.of("Content-Type", "application/x-www-form-urlencoded");
         return new HttpCall("POST", url, headers, form, HttpCall.OF_SETTINGS)
                 .with(new HttpOptions(Optional.of(login), List.of(), HttpOptions.Tls.USUAL, false));
+    }
+
+    /** The request for the status of the call that {@code begun} has made at Twilio. */
+    static HttpCall status(HttpCall begun, String sid) {
+        String url = begun.url().replace("/Calls.json", "/Calls/" + encoded(sid) + ".json");
+        return new HttpCall("GET", url, Map.of(), "", begun.tenant(), begun.options());
     }
 
     private static String encoded(String text) {

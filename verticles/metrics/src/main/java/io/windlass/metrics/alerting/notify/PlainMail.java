@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sends each address a mail of plain text through the node's relay. */
-record PlainMail(List<String> addresses) implements Channel {
+/** Sends an address a mail of plain text through the node's relay. */
+record PlainMail(String address) implements Channel {
     private static final int SUBJECT_CHARS_MAX = 200;
 
     @Override
@@ -22,7 +22,7 @@ record PlainMail(List<String> addresses) implements Channel {
         Fields fields = GroupData.fields(group, TemplateFiles.BUILT_IN);
         String subject = Texts.line(fields.text("{{ template \"__state\" . }}"), SUBJECT_CHARS_MAX);
         String text = fields.text("{{ template \"__plain_mail\" . }}");
-        return addresses.stream().map(to -> new Draft(to, "", subject, text, 0)).toList();
+        return List.of(new Draft(address, subject, text));
     }
 
     @Override

@@ -161,6 +161,7 @@ public final class Receivers {
         }
         if (copy.path("webhook") instanceof ObjectNode webhook) {
             webhook.remove("secret");
+            webhook.put("url", webhook.path("url").asText().replaceFirst("(://[^/?#]*)[/?#].+", "$1/" + Secrets.MASK));
         }
         return copy;
     }

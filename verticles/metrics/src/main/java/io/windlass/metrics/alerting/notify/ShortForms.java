@@ -6,6 +6,7 @@ import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.webhook.StandardWebhooks;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -71,14 +72,19 @@ record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanag
     List<Integration> integrations() {
         List<Integration> all = new ArrayList<>();
         if (email != null) {
-            all.add(new Integration("email", true, new PlainMail(email.to())));
+            email.to().stream()
+                    .distinct()
+                    .forEach(to -> all.add(new Integration("email/" + to, true, new PlainMail(to))));
         }
         if (webhook != null) {
             String secret = webhook.secret() == null ? "" : webhook.secret();
             all.add(new Integration("webhook", true, WebhookChannel.of(webhook.url(), secret)));
         }
         if (phone != null) {
-            all.add(new Integration("phone", false, new PhoneChannel(phone.to(), phone.pauseMillis())));
+            for (int i = 0; i < phone.to().size(); i++) {
+                String to = phone.to().get(i);
+                all.add(new Integration("phone/" + i + "/" + to, false, new PhoneChannel(to, i * phone.pauseMillis())));
+            }
         }
         return all;
     }
@@ -97,6 +103,9 @@ record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanag
     private static boolean isUrl(String text) {
         if (text != null && Urls.hasMask(text)) {
             throw AlertingException.invalid(Urls.maskRefusal("url"));
+        }
+        if (text != null && text.endsWith(Secrets.MASK)) {
+            throw AlertingException.invalid("url is masked: send the real one");
         }
         return text != null
                 && text.length() <= URL_CHARS_MAX

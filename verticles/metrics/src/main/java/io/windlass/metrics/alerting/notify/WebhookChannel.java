@@ -17,7 +17,7 @@ import java.util.Map;
  *
  * @param secret signs the messages; empty for none
  * @param alertsMax 0 for all
- * @param isShort whether it is the short form, whose messages carry the URL and the secret
+ * @param isShort whether it is the short form
  */
 record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions http, boolean isShort) implements Channel {
 
@@ -48,8 +48,7 @@ record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions htt
         body.put("version", "4");
         body.put("groupKey", group.groupKey());
         body.put("truncatedAlerts", all.size() - told.size());
-        String to = isShort ? url.text() : Defaults.origin(url);
-        return List.of(new Draft(to, secret, "", Json.write(body), 0));
+        return Draft.one(Defaults.origin(url), Json.write(body));
     }
 
     @Override

@@ -3,8 +3,8 @@
  *
  * <pre>
  *   Receivers           reads definitions
- *   Integration         renders an AlertGroup as Notifications, which the caller logs
- *   NotificationSender  makes one attempt at a logged Notification
+ *   Integration         renders an AlertGroup as Notifications
+ *   NotificationSender  makes one attempt at them
  *   Channel             the part of both that differs: mail, webhook, Slack, PagerDuty, phone
  * </pre>
  */

@@ -6,7 +6,6 @@ import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,20 +63,11 @@ final class Groups {
 
     /** Sends what {@code receiver} makes of {@code group}, as tenant 2. */
     static List<Sent> send(Receiver receiver, AlertGroup group, Outside outside, NotifierSettings settings) {
-        Map<String, Notification> logged = new LinkedHashMap<>();
-        for (Integration integration : receiver.integrations()) {
-            for (Notification message : integration.notifications(group)) {
-                if (!message.fits() || logged.containsKey(message.id())) {
-                    throw new AssertionError("the log does not take " + message.id());
-                }
-                logged.put(message.id(), Json.read(Json.write(message), Notification.class));
-            }
-        }
         List<Sent> outcomes = new ArrayList<>();
-        for (Notification message : logged.values()) {
-            if (message.way() != Notification.Way.PART) {
+        for (Integration integration : receiver.integrations()) {
+            if (integration.sendsResolved() || group.isFiring()) {
                 CompletableFuture<Sent> sent = new CompletableFuture<>();
-                new NotificationSender(outside, settings).send(2, message, logged, receiver, START, sent::complete);
+                new NotificationSender(outside, settings).send(2, integration, group, to -> true, sent::complete);
                 outcomes.add(sent.join());
             }
         }

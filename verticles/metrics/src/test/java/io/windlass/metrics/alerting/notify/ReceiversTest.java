@@ -63,7 +63,7 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
     }
 
     @Test
-    void aMessageOnTheLogHasNoSecretOfItsIntegration() {
+    void aRenderedMessageHasNoSecretOfItsIntegration() {
         Receiver receiver = Groups.receiver("""
                         webhook_configs: [{url: 'http://u:SECRET@a/SECRET?SECRET'}]
                         slack_configs: [{api_url: 'http://a/SECRET'}]

@@ -87,7 +87,7 @@ class ServicesTest {
     }
 
     @Test
-    void aRefusalIsFinalAndHasItsReason() {
+    void aRefusalHasItsReason() {
         assertEquals(
                 refused("status 400: [routing_key is invalid]"),
                 send("pagerduty_configs: [{url: 'URL/v2/enqueue', routing_key: short}]", ONE));
@@ -131,6 +131,14 @@ class ServicesTest {
     }
 
     @Test
+    void aCallCountsOnlyOnceItIsAnswered() {
+        services.callStates.addAll(List.of("ringing", "no-answer", "in-progress"));
+
+        assertEquals(refused("the call was not answered: no-answer"), send("phone: {to: ['+15551234567']}", ONE));
+        assertEquals(List.of(DELIVERED), send("phone: {to: ['+15551234567']}", ONE));
+    }
+
+    @Test
     void twilioSaysMarkupAsText() {
         String summary = "a</Say><Dial>+1 & \uFFFF\u0001ü";
         send("phone: {to: ['+15551234567', '15557654321']}", Groups.of(1, summary, true));
@@ -153,7 +161,7 @@ class ServicesTest {
     }
 
     @Test
-    void everyAlertArrivesOnceInBothFormatsOfTheLog() {
+    void everyAlertArrivesOnce() {
         for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);
             List<GroupedAlert> alerts = new ArrayList<>();

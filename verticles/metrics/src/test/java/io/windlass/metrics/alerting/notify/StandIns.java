@@ -36,6 +36,9 @@ final class StandIns implements AutoCloseable {
     /** Answers every request unless it is 0. */
     volatile int outage;
 
+    /** The next answers to the question for the status of a call. */
+    final List<String> callStates = new CopyOnWriteArrayList<>();
+
     private final HttpServer server;
 
     private record Answer(int status, String body) {}
@@ -76,6 +79,9 @@ final class StandIns implements AutoCloseable {
         String type = exchange.getRequestHeaders().getFirst("Content-Type");
         if (path.equals("/2010-04-01/Accounts/" + ACCOUNT + "/Calls.json")) {
             return twilio(login, type.equals("application/x-www-form-urlencoded") ? body : "");
+        }
+        if (path.endsWith(ACCOUNT + "/Calls/CA1.json") && login.startsWith("Basic ")) {
+            return new Answer(200, "{'status':'" + (callStates.isEmpty() ? "completed" : callStates.remove(0)) + "'}");
         }
         if (!exchange.getRequestMethod().equals("POST") || !type.startsWith("application/json")) {
             return new Answer(400, "invalid_payload");
@@ -182,7 +188,7 @@ final class StandIns implements AutoCloseable {
                     .add(form.get("To")
                             + " "
                             + root.getElementsByTagName("Say").item(0).getTextContent());
-            return new Answer(201, "{'status':'queued'}");
+            return new Answer(201, "{'sid':'CA1','status':'queued'}");
         } catch (Exception malformed) {
             return new Answer(400, "{'code':12100}");
         }
