@@ -272,18 +272,18 @@ groups:
           description: "The log of the node says why; if it is silent, a tenant has more groups or waiting messages than the limits allow."
 
       - alert: WindlassNotificationsFail
-        expr: increase(windlass_notifications_failed_total[15m]) > 3
+        expr: increase(windlass_notifications_failed_total[15m]) > 2
         labels: {severity: page}
         annotations:
           summary: "Notifications by {{ $labels.integration }} fail on {{ $labels.instance }}"
-          description: "They are retried for a day. The log of the node names the receiver; POST /v1/receivers/NAME/test tries it."
+          description: "They are retried while the alerts fire. The log of the node names the receiver; POST /v1/receivers/NAME/test tries it."
 
       - alert: WindlassNotificationsDropped
         expr: increase(windlass_notifications_dropped_total[1h]) > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} has given up notifications by {{ $labels.integration }}"
-          description: "The receiver refused them, or failed for a day. The log of the node names it."
+          description: "The receiver did not take the end of an alert for a day. The log of the node names it."
 
       - alert: WindlassAlertsRefused
         expr: increase(windlass_alerts_refused_total[1h]) > 0

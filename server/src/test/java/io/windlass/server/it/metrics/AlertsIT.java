@@ -48,8 +48,8 @@ class AlertsIT {
     /** A kill between a delivery and its entry in the log would repeat the mail. */
     private static void awaitLoggedDeliveries(Client http) {
         Await.until(
-                () -> http.get("/v1/alert-entries/0").expect(200).json().findValuesAsText("kind"),
-                kinds -> !kinds.contains("message"));
+                () -> http.get("/v1/alert-entries/0").expect(200).json().findValuesAsText("text"),
+                texts -> texts.toString().contains("\"firing\":[\""));
     }
 
     private static void receiversKeepTheirSecretsAndCallUploadedTemplates(Client http, SmallMailServer mail)
@@ -130,8 +130,36 @@ class AlertsIT {
             http.delete("/v1/alert-rules/disks").expect(200);
             String second = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             assertTrue(second.contains("\"type\":\"alert.resolved\""), second);
+            aTestClosesItsIncident(http, url, heard);
+            hooks.createContext("/hush", exchange -> {
+                exchange.sendResponseHeaders(418, -1);
+                exchange.close();
+            });
+            aTokenIsHiddenAndSurvivesAnEdit(http, url);
         } finally {
             hooks.stop(0);
         }
+    }
+
+    private static void aTestClosesItsIncident(Client http, String url, BlockingQueue<String> heard)
+            throws InterruptedException {
+        http.put("/v1/receivers/pager", "pagerduty_configs: [{routing_key: k, url: '" + url + "'}]")
+                .expect(200);
+        http.post("/v1/receivers/pager/test", "").has("/messages/0/result", "ok");
+        for (String action : List.of("trigger", "resolve")) {
+            assertTrue(heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS).contains("\"event_action\":\"" + action));
+        }
+    }
+
+    private static void aTokenIsHiddenAndSurvivesAnEdit(Client http, String url) {
+        http.put("/v1/receivers/chat", "webhook: {url: '" + url + "/hush?token=hush'}")
+                .expect(200);
+        for (String path : List.of("/v1/receivers", "/v1/alert-entries/0")) {
+            assertFalse(http.get(path).expect(200).json().toString().contains("hush"), path);
+        }
+        http.put("/v1/receivers/chat", http.get("/v1/receivers/chat").json().toString())
+                .expect(200);
+        http.put("/v1/receivers/copy", "webhook: {url: '" + url + "/<secret>'}").expect(400);
+        http.post("/v1/receivers/chat/test", "").has("/messages/0/to", url).has("/messages/0/result", "status 418");
     }
 }

@@ -77,12 +77,14 @@ final class Dispatcher {
         Map<String, NotifiedGroup> unseen = new HashMap<>(log.groups);
         Collection<RoutedGroup> groups = RoutedGroup.all(board, alerts);
         boolean hasRoom = !RoutedGroup.isFull(groups);
+        Map<String, Integer> names = new HashMap<>();
         for (RoutedGroup routed : groups) {
+            int rank = names.merge(routed.alerts().get(0).labels().get("alertname"), 1, Integer::sum);
             Map<String, String> labels = routed.labels().asMap();
             String key = NotifiedGroup.key(routed.route().id(), labels);
             if (unseen.containsKey(key)) {
                 advance(key, routed, unseen.remove(key));
-            } else if (!log.hasRoom()) {
+            } else if (!log.hasRoom(rank)) {
                 hasRoom = false;
             } else if (routed.alerts().stream().anyMatch(SentAlert::firing) || undelivered.containsKey(key)) {
                 advance(

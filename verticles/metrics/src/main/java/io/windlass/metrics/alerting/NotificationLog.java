@@ -11,6 +11,9 @@ final class NotificationLog {
     /** No group begins above this, which leaves room for the pages of those that exist. */
     private static final int ENTRIES_MAX = 9_500;
 
+    private static final int STORM_ENTRIES_MAX = 8_500;
+    private static final int STORM_GROUPS = 100;
+
     final Map<String, NotifiedGroup> groups;
 
     /** The messages that 0.3.0 has left undelivered, by name. */
@@ -42,8 +45,9 @@ final class NotificationLog {
         texts.keySet().stream().filter(key -> !groups.containsKey(key)).toList().forEach(this::remove);
     }
 
-    boolean hasRoom() {
-        return size < ENTRIES_MAX;
+    /** Whether a group may begin that is the {@code rank}-th of its alert name. A storm leaves room for other names. */
+    boolean hasRoom(int rank) {
+        return size < (rank > STORM_GROUPS ? STORM_ENTRIES_MAX : ENTRIES_MAX);
     }
 
     void put(String key, NotifiedGroup group) {

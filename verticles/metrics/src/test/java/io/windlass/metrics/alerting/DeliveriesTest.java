@@ -251,7 +251,19 @@ class DeliveriesTest {
     @Test
     void aStormOfGroupsDoesNotHoldBackAnotherPageToItsReceiver() {
         receiver(HOOK, "...");
-        post("Noise", true, hosts(300));
+        for (int i = 0; i < 20; i++) {
+            entries.change(
+                    0,
+                    new Change(
+                            Kind.ROUTE,
+                            "r" + i,
+                            entries.load(0)
+                                    .of(Kind.ROUTE)
+                                    .get("all")
+                                    .replace("{", "{\"match\":{\"alertname\":\"Noise\"},")));
+        }
+        node.isLeaderless = true;
+        post("Noise", true, hosts(500));
         assertEquals(100, pass(2).size());
         answer(page(), "+a", 200);
     }
