@@ -71,7 +71,10 @@ final class Announcements {
     void forgetEnded(AlertState board, Set<String> needed, long now) {
         Map.copyOf(board.alerts).forEach((key, alert) -> {
             boolean isOld = alert.state() == Alert.State.RESOLVED && now - alert.endsAt() > Evaluation.KEPT_MILLIS;
-            if (isOld && !alert.isAnnounced() && !waiting.containsKey(key) && !needed.contains(key)) {
+            if (isOld
+                    && !alert.isAnnounced()
+                    && !waiting.containsKey(key)
+                    && !needed.contains(SentAlert.identity(alert))) {
                 board.forget(alert);
             }
         });

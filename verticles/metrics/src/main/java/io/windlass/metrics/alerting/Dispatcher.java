@@ -93,9 +93,10 @@ final class Dispatcher {
                         new NotifiedGroup(routed.route().id(), labels, new Timer(now, 0, true, false), Map.of()));
             }
         }
+        Set<String> known = keys(alerts.stream());
         unseen.forEach((key, notice) -> {
             // A group whose route is gone stays while its alerts do, in case the route comes back.
-            if (notice.firing().noneMatch(board.alerts::containsKey)) {
+            if (notice.firing().noneMatch(known::contains)) {
                 log.remove(key);
             }
         });
@@ -203,7 +204,7 @@ final class Dispatcher {
         List<Destination> all = new ArrayList<>();
         for (Integration integration : receiver == null ? List.<Integration>of() : receiver.integrations()) {
             String key = group.route().receiver() + "/" + integration.key();
-            Receipt receipt = notice.receipt(key);
+            Receipt receipt = notice.receipts().containsKey(key) ? notice.receipt(key) : byLabels(notice.receipt(key));
             if (undelivered
                     .getOrDefault(group.key(), Set.of())
                     .contains(integration.way().name())) {
@@ -219,5 +220,12 @@ final class Dispatcher {
             });
         }
         return all;
+    }
+
+    /** Translates a receipt of 0.3.0, which has the names of the alerts' entries. */
+    private Receipt byLabels(Receipt old) {
+        Stream<String> keys = old.firing().stream()
+                .map(name -> board.alerts.containsKey(name) ? SentAlert.identity(board.alerts.get(name)) : name);
+        return old.with(keys.collect(Collectors.toSet()), old.isUnsure());
     }
 }

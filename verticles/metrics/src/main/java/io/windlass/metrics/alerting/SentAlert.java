@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Alert.State;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
+import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.promql.series.Labels;
@@ -15,7 +16,7 @@ import java.util.Map;
 /**
  * An alert as Prometheus hands it to Alertmanager: firing or resolved, and with external labels.
  *
- * @param key its name on the log
+ * @param key its {@link #identity}
  */
 record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
 
@@ -33,7 +34,7 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
         }
         Map<String, String> encoded = new HashMap<>();
         Map<Labels, SentAlert> all = new LinkedHashMap<>();
-        board.alerts.forEach((key, alert) -> {
+        board.alerts.values().forEach(alert -> {
             if (alert.state() == State.PENDING && alert.firedAt() == 0) {
                 return;
             }
@@ -44,10 +45,20 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
                 link = encoded.computeIfAbsent(
                         links.getOrDefault(alert.rule(), "ALERTS"), query -> link(externalUrl, query));
             }
-            SentAlert sent = new SentAlert(key, alert, Labels.of(labels), link);
-            all.merge(sent.labels, sent, (one, other) -> one.firing() ? one : other);
+            SentAlert sent = new SentAlert(identity(alert), alert, Labels.of(labels), link);
+            all.merge(
+                    sent.labels,
+                    sent,
+                    (one, other) -> one.firing() || (!other.firing() && one.alert.endsAt() > other.alert.endsAt())
+                            ? one
+                            : other);
         });
         return List.copyOf(all.values());
+    }
+
+    /** Names an alert by its labels, whichever rule or program it comes from. */
+    static String identity(Alert alert) {
+        return Texts.digest("\n" + alert.set());
     }
 
     private static String link(String externalUrl, String query) {

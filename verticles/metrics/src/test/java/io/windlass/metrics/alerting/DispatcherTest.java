@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,30 @@ class DispatcherTest {
 
         assertEquals(List.of("6 +a", "26 +a +b", "86 +a +b", "106 -a -b"), heard());
         assertEquals(Map.of(), watched.board().snapshot().of(Kind.GROUP));
+    }
+
+    @Test
+    void anAlertIsItsLabelsAlsoInAGroupOfTheLastRelease() {
+        up("a", 0);
+        watched.pass(10);
+        String route = watched.board().routes.get(0).id();
+        watched.put(
+                Kind.GROUP,
+                NotifiedGroup.key(route, Map.of()),
+                Json.write(Map.of(
+                        "route",
+                        route,
+                        "labels",
+                        Map.of(),
+                        "last_at",
+                        watched.now(),
+                        "firing",
+                        watched.board().alerts.keySet())));
+        watched.pass(1);
+        watched.rules(RULE.formatted("").replace("[", "[{alert: Down, expr: up == 2, labels: {a: b}}, "));
+        watched.pass(40);
+
+        assertEquals(List.of("6 +a"), heard());
     }
 
     @Test
