@@ -49,7 +49,7 @@ class AlertsIT {
     private static void awaitLoggedDeliveries(Client http) {
         Await.until(
                 () -> http.get("/v1/alert-entries/0").expect(200).json().findValuesAsText("text"),
-                texts -> texts.toString().contains("\"firing\":[\""));
+                texts -> texts.toString().matches(".*\"at\":[1-9].*"));
     }
 
     private static void receiversKeepTheirSecretsAndCallUploadedTemplates(Client http, SmallMailServer mail)

@@ -140,12 +140,7 @@ final class Deliveries {
             sending.put(group.key() + destination.key(), done.future());
             lanes.put(lane, inLane + 1);
             sendingChars.addAndGet(chars);
-            log.put(
-                    group.key(),
-                    destination.key(),
-                    destination
-                            .receipt()
-                            .dueAt(now + ATTEMPT_MILLIS, destination.receipt().failures()));
+            destination.begin(log, now + ATTEMPT_MILLIS);
             long start = System.nanoTime();
             Consumer<Sent> onSent = sent -> note(later -> {
                 sending.remove(group.key() + destination.key());

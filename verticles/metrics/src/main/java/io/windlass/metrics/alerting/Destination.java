@@ -97,13 +97,19 @@ record Destination(
             log.put(group.key(), key, Receipt.settled(group.firing(), sentAt - integration.delayMillis(), sentAt));
             sent.missed().forEach(address -> log.put(group.key(), key + " " + address, failed));
         } else if (sent.isUnsure()) {
-            // It may have opened an incident, which the end of the group has to close.
-            log.put(
-                    group.key(),
-                    key,
-                    failed.with(receipt.firing().isEmpty() ? group.firing() : receipt.firing(), true));
+            log.put(group.key(), key, inDoubt(failed));
         } else {
             log.put(group.key(), key, failed);
         }
+    }
+
+    /** Notes that an attempt begins. Should its outcome be lost, the next one is at {@code retryAt}. */
+    void begin(NotificationLog log, long retryAt) {
+        log.put(group.key(), key, inDoubt(receipt.dueAt(retryAt, receipt.failures())));
+    }
+
+    /** An attempt without an outcome may have opened an incident, which the end of the group has to close. */
+    private Receipt inDoubt(Receipt known) {
+        return known.with(known.firing().isEmpty() ? group.firing() : known.firing(), true);
     }
 }

@@ -172,6 +172,14 @@ class DeliveriesTest {
     }
 
     @Test
+    void aPageOfANodeThatDiedIsResolvedInCaseItHasArrived() {
+        page();
+        takeOver();
+        post("Down", false, "a");
+        answer(next(10), "-a", 200);
+    }
+
+    @Test
     void aPageThatOutlastsTheLastFlushOfItsGroupIsResolved() {
         Request page = page();
         post("Down", false, "a");

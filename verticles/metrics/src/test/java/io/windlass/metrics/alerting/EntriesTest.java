@@ -62,6 +62,21 @@ class EntriesTest {
     }
 
     @Test
+    void changesHoldWithoutTheLogAndYieldToThoseOfOthersWhenItIsBack() {
+        node.isLeaderless = true;
+        node.millis = Duty.PATIENCE_MILLIS;
+        entries.accept(0, List.of(new Change(Kind.SILENCE, "a", "own"), new Change(Kind.SILENCE, "b", "own")));
+        entries.flush(0);
+        assertEquals(Map.of("a", "own", "b", "own"), entries.load(0).of(Kind.SILENCE));
+
+        node.isLeaderless = false;
+        Entries other = node.entries(vertx);
+        other.change(0, new Change(Kind.SILENCE, "b", "theirs"));
+        entries.flush(0);
+        assertEquals(Map.of("a", "own", "b", "theirs"), other.load(0).of(Kind.SILENCE));
+    }
+
+    @Test
     void aShorterFileLeavesNoPieceOfTheLongerOne() {
         for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
             entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text));
