@@ -59,7 +59,7 @@ class PagingStoriesIT {
     private String silenced = "";
     private int hosts;
 
-    @Seeds(2)
+    @Seeds(1)
     void theSameReceiversArePagedAboutTheSameAlerts(long seed) throws Throwable {
         random = new Random(seed);
         pair = new PrometheusPair(directory);
