@@ -2,12 +2,15 @@ package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
+import io.windlass.metrics.config.AlertingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,5 +85,19 @@ class EntriesTest {
                     ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
             assertTrue(text.equals(read), "a text of " + text.length());
         }
+    }
+
+    @Test
+    void anEntryThatNoRowCanHoldIsRefusedBeforeItReachesTheLog() {
+        for (Change change : List.of(
+                new Change(Kind.ROUTE, "n".repeat(201), "{}"),
+                new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
+                new Change(Kind.ROUTE, "\ud800", "{}"))) {
+            assertEquals(
+                    400,
+                    assertThrows(AlertingException.class, () -> entries.change(0, change))
+                            .status());
+        }
+        assertEquals(0, entries.version(0));
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  *
  * @param secret signs the messages; empty for none
  * @param alertsMax 0 for all
- * @param isShort whether it is the short form, whose messages carry the URL and the secret
+ * @param isShort whether it is the short form
  */
 record WebhookChannel(
         Secret url,
@@ -86,12 +86,11 @@ record WebhookChannel(
         body.put("version", "4");
         body.put("groupKey", group.groupKey());
         body.put("truncatedAlerts", all.size() - told.size());
-        String to = isShort ? url.text() : Defaults.origin(url);
         Supplier<Fields> fields = () -> GroupData.fields(group.with(told, ""), library);
         // The subject of a webhook is its expanded URL.
         String address = isTemplate ? fields.get().text(url.text()).strip().replace(" ", "%20") : "";
         String json = Json.write(payload.isPresent() ? WebhookPayload.expanded(payload.get(), fields.get()) : body);
-        return List.of(new Draft(to, secret, address, json, 0));
+        return List.of(new Draft(Defaults.origin(url), address, json));
     }
 
     @Override
