@@ -112,6 +112,9 @@ class MetricsClusterIT {
             awaitHealthyTarget(one);
             MetricsIT.await(one, String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
             one.put("/v1/retention", "{\"hour_days\":900}").expect(200);
+            one.delete("/metrics/job/dump").expect(202);
+            one.post("/api/v1/admin/tsdb/delete_series?match%5B%5D=rows", "").expect(503);
+
             // and the node that comes back has what it missed
             cluster.run("restart", "" + first);
             Await.untilAsserted(() -> cluster.client(first).get("/-/ready").expect(200));
@@ -129,6 +132,12 @@ class MetricsClusterIT {
                     .at("/0/value/1")
                     .asText();
             awaitSamePast(cluster, time);
+            for (int node : cluster.nodes()) {
+                assertEquals(
+                        0,
+                        MetricsIT.ask(cluster.client(node), "count(count_over_time(rows[1h]))")
+                                .size());
+            }
             // and the mail about the end is the only other one
             cluster.client(first).delete("/v1/alert-rules/shop").expect(200);
             assertEquals("Subject: [RESOLVED] Visited", next(mail));

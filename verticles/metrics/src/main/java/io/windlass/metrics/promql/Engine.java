@@ -47,6 +47,9 @@ public final class Engine {
 
     /** An engine whose selectors ignore samples older than {@code millis}. */
     public Engine withLookback(long millis) {
+        if (source instanceof QuerySource) {
+            throw QueryException.badData("lookback_delta is a setting of the outside store");
+        }
         return new Engine(source, experimental, millis);
     }
 
