@@ -1,6 +1,5 @@
 package io.windlass.server.it.metrics;
 
-import java.util.Locale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -118,7 +118,9 @@ class OutsideStoreIT {
             await(owner, "private");
             await(shop, "histogram_quantile(0.5, wait_bucket) == 6 and wait_sum == 24");
             await(shop, "ALERTS{alertname='Sold'}");
-            assertTrue(MetricsIT.ask(owner, "sold").isEmpty());
+            assertTrue(MetricsIT.ask(owner, "sold[300001ms]").isEmpty());
+            assertEquals(
+                    1, MetricsIT.ask(shop, "sold[300001ms]").at("/0/values").size());
             for (String path : List.of("query?query=private", "series?match[]=private", "label/__name__/values?")) {
                 String asked = "/api/v1/" + path.replace("[]", "%5B%5D");
                 assertTrue(owner.get(asked).expect(200).body().contains("private"), path);
@@ -163,7 +165,8 @@ class OutsideStoreIT {
     void nodesDivideTheTargetsAndLoseNothingInAnOutageWithAKill() throws IOException {
         try (ScrapedTarget target = new ScrapedTarget();
                 Cluster cluster = new Cluster(directory.resolve("nodes"))) {
-            settings.forEach((name, value) -> cluster.set("WINDLASS_" + name.replace(".", "_").toUpperCase(Locale.ROOT), value));
+            settings.forEach((name, value) ->
+                    cluster.set("WINDLASS_" + name.replace(".", "_").toUpperCase(Locale.ROOT), value));
             cluster.run("start");
             Client last = cluster.client(3);
             last.put("/v1/prometheus-config", file(target)).expect(200);
@@ -182,7 +185,7 @@ class OutsideStoreIT {
             last.get("/api/v1/query?query=up").expect(503);
             long time = System.currentTimeMillis();
             for (int i = 0; i < 60; i++) {
-                send(cluster.client(3 - i % 3), "sold", GAUGE, time + 10 * i);
+                send(cluster.client(3 - i % 3), "sold", GAUGE, time + 10L * i);
             }
             cluster.run("kill", "1");
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +53,7 @@ public final class ApiForwarder {
     private static final ApiAnswer NOT_HERE = ApiAnswer.text(0, "");
 
     private final Vertx vertx;
-    private final ClusterPeers nodes;
+    final ClusterPeers nodes;
     private final SampleHolding holding;
     private final PeerCalls peers;
     private final Workers workers;
@@ -180,20 +179,6 @@ public final class ApiForwarder {
         return asked -> nodes.others().stream()
                 .flatMap(node -> ask(node, name, asked, TIMEOUT).stream())
                 .toList();
-    }
-
-    /** Collects the successful answers of the other nodes, by their names; none beside a node of format 3. */
-    Function<ApiRequest, Map<String, ApiAnswer>> fromOthers(String name, ApiHandler.Call own) {
-        calls.put(name, new Served(workers, own));
-        return asked -> {
-            Map<String, ApiAnswer> answers = new TreeMap<>();
-            for (String node : peers.lacks(4) ? List.<String>of() : nodes.others()) {
-                ask(node, name, asked, TIMEOUT)
-                        .filter(one -> one.status() == 200)
-                        .ifPresent(one -> answers.put(node, one));
-            }
-            return answers;
-        };
     }
 
     /** A call that each node carries out. */

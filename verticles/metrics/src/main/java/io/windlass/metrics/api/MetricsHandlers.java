@@ -58,6 +58,8 @@ public final class MetricsHandlers {
         this.writes = writes;
         this.forwarder = parts.forwarder();
         this.entries = parts.scrape().notes().entries();
+        this.duty = parts.scrape().duty;
+        this.queries = parts.query();
         this.questions = questions;
         this.shared = shared;
         ask(parts.query());

@@ -19,6 +19,7 @@ import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
 import io.windlass.metrics.scrape.Scrapes;
+import io.windlass.metrics.scrape.job.Destination;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import java.io.IOException;
@@ -118,12 +119,16 @@ public final class ScrapeApi {
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
-        config.file().refuseNewer(nodes.api().lacks(4) && !isSet(asked, "skip_unsupported"));
+        config.file().refuseNewer(duty.nodes.api().lacks(4) && !isSet(asked, "skip_unsupported"));
         for (ScrapeJob job : config.jobs()) {
             Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
             if (refusal.isPresent()) {
                 return ApiAnswer.problem(Gate.forbidden("the job " + job.name() + ": " + refusal.get()));
             }
+        }
+        for (Destination to : config.destinations()) {
+            scrapes.fileRefusal(asked.tenant(), to)
+                    .ifPresent(why -> config.file().warn("remote_write", "samples wait: " + why));
         }
         ScrapeJob.checkTargets(config.jobs());
         Map<String, String> texts = notes.all(asked.tenant());

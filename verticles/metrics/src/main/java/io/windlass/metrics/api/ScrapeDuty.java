@@ -39,9 +39,9 @@ public final class ScrapeDuty {
 
     private final Vertx vertx;
     private final SharedRetention.Log log;
-    private final ClusterPeers nodes;
+    final ClusterPeers nodes;
     private final WorkerExecutor workers;
-    private final Function<ApiRequest, Map<String, ApiAnswer>> reports;
+    private final Function<ApiRequest, List<ApiAnswer>> reports;
 
     /** The last jobs that the log has told, by tenant. */
     private final Map<Integer, Map<String, String>> jobs = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ public final class ScrapeDuty {
      * @param tenants those with jobs, which a node without a replica cannot list
      * @param behind see {@link SampleForwarding#behind}
      */
-    record NodeReport(boolean shares, Set<Integer> tenants, List<Integer> behind) {}
+    record NodeReport(String node, boolean shares, Set<Integer> tenants, List<Integer> behind) {}
 
     public ScrapeDuty(
             Vertx vertx,
@@ -76,7 +76,7 @@ public final class ScrapeDuty {
         this.forwarding = forwarding;
         this.outside = outside;
         this.workers = vertx.createSharedWorkerExecutor("samples-jobs", 2);
-        this.reports = peers.fromOthers("scrape report", asked -> ScrapeApi.json(JSON.valueToTree(report())));
+        this.reports = peers.toOthers("scrape report", asked -> ScrapeApi.json(JSON.valueToTree(report())));
     }
 
     /** Reads have a loop of their own, since they wait when a majority is missing. */
@@ -92,7 +92,8 @@ public final class ScrapeDuty {
     }
 
     private NodeReport report() {
-        return new NodeReport(outside.isPresent() && knowsJobs && !isStopped, jobs.keySet(), forwarding.behind());
+        return new NodeReport(
+                nodes.node(), outside.isPresent() && knowsJobs && !isStopped, jobs.keySet(), forwarding.behind());
     }
 
     private Void readAll() {
@@ -139,12 +140,15 @@ public final class ScrapeDuty {
     private List<String> sharing(OutsideStore store) throws IOException {
         List<String> sharing = new ArrayList<>(List.of(nodes.node()));
         forwarding.behind().forEach(store::noteBacklog);
-        for (Map.Entry<String, ApiAnswer> answer : reports.apply(NOTHING).entrySet()) {
-            NodeReport other = JSON.readValue(answer.getValue().body().getBytes(), NodeReport.class);
+        for (ApiAnswer answer : nodes.api().lacks(4) ? List.<ApiAnswer>of() : reports.apply(NOTHING)) {
+            if (answer.status() != 200) {
+                continue;
+            }
+            NodeReport other = JSON.readValue(answer.body().getBytes(), NodeReport.class);
             tenants.addAll(other.tenants);
             other.behind.forEach(store::noteBacklog);
             if (other.shares) {
-                sharing.add(answer.getKey());
+                sharing.add(other.node);
             }
         }
         return sharing;

@@ -82,11 +82,14 @@ record TargetsApi(Scrapes scrapes) {
 
     /** Lists the targets of this node with the active ones of the others. */
     ApiHandler.Call ofAll(ApiForwarder nodes) {
-        Function<ApiRequest, Map<String, ApiAnswer>> others = nodes.fromOthers("targets", this::targets);
+        Function<ApiRequest, List<ApiAnswer>> others = nodes.toOthers("targets", this::targets);
         ObjectMapper json = new ObjectMapper();
         return asked -> {
             JsonNode all = json.readTree(targets(asked).body().getBytes()).get("data");
-            for (ApiAnswer answer : others.apply(asked).values()) {
+            for (ApiAnswer answer : others.apply(asked)) {
+                if (answer.status() != 200) {
+                    return answer;
+                }
                 JsonNode more = json.readTree(answer.body().getBytes()).get("data");
                 for (String list : List.of("activeTargets", "discoveryErrors")) {
                     // As text, an item takes a fraction of the memory.

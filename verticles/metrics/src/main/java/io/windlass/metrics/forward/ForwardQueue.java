@@ -28,6 +28,10 @@ final class ForwardQueue {
     /** The uncompressed size at which a file is closed. */
     private static final int FILE_BYTES = 1 << 20;
 
+    /** The lanes by their numbers in files. */
+    private static final List<Lane> LANES =
+            List.of(Lane.NATIVE_HISTOGRAMS, Lane.BACKLOG, Lane.PUNCTUAL, Lane.OUT_OF_ORDER);
+
     private final Path directory;
     private final LongAdder lost;
 
@@ -74,7 +78,7 @@ final class ForwardQueue {
     /** Writes a message, so that it outlasts the process. */
     synchronized void add(Lane lane, byte[] message) throws IOException {
         byte[] record = new ProtobufBuffer()
-                .put(lane.ordinal())
+                .put(LANES.indexOf(lane))
                 .put(Snappy.compress(message))
                 .toBytes();
         if (record.length > RecordFile.RECORD_BYTES_MAX) {
@@ -163,11 +167,11 @@ final class ForwardQueue {
         Files.deleteIfExists(directory);
     }
 
-    private void delete(Map.Entry<Long, Long> file) throws IOException {
+    private synchronized void delete(Map.Entry<Long, Long> file) throws IOException {
         // The damage has been logged, and no other node has these samples.
         Files.deleteIfExists(directory.resolve(file.getKey() + FileKind.LOSS));
         Files.deleteIfExists(file(file.getKey()));
-        bytes = bytes - file.getValue();
+        bytes -= file.getValue();
     }
 
     /** Concatenated protobuf messages form one message. */
@@ -175,8 +179,7 @@ final class ForwardQueue {
         Map<Lane, ProtobufBuffer> lanes = new TreeMap<>();
         if (Files.exists(file)) {
             RecordFile.read(file, (record, place) -> {
-                ProtobufBuffer message =
-                        lanes.computeIfAbsent(Lane.values()[record.get()], first -> new ProtobufBuffer());
+                ProtobufBuffer message = lanes.computeIfAbsent(LANES.get(record.get()), first -> new ProtobufBuffer());
                 byte[] body = new byte[record.remaining()];
                 record.get(body);
                 message.put(Snappy.decompress(body, Arrival.uncounted()));

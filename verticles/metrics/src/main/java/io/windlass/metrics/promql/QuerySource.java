@@ -3,6 +3,7 @@ package io.windlass.metrics.promql;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.promql.syntax.Matcher;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -19,8 +20,14 @@ public interface QuerySource extends SampleSource {
     default void read(
             List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader) {
         String selector = matchers.stream().map(Matcher::toString).collect(Collectors.joining(",", "{", "}"));
-        instant(selector + "[" + (toMillis - fromMillis + 1) + "ms]", toMillis, budget)
-                .series()
-                .forEach(reader);
+        for (Series series : instant(selector + "[" + (toMillis - fromMillis + 1) + "ms]", toMillis, budget)
+                .series()) {
+            // VictoriaMetrics shows a stale marker as NaN.
+            double[] values = series.values();
+            Arrays.setAll(
+                    values,
+                    i -> Double.isNaN(values[i]) && !Series.isMark(values[i]) ? Series.STALE_MARKER : values[i]);
+            reader.accept(series);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.metrics.scrape;
 
+import io.windlass.metrics.scrape.job.Destination;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import io.windlass.metrics.scrape.job.Target;
 import java.util.ArrayList;
@@ -38,6 +39,13 @@ public final class Scrapes {
                         job.secretFiles().map(file -> client.files.refusal(tenant, file)),
                         job.targetFiles().map(file -> client.files.refusal(client.as(tenant), file)))
                 .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** The same for the secrets of a store. */
+    public Optional<String> fileRefusal(int tenant, Destination to) {
+        return to.http().files().stream()
+                .flatMap(file -> shared.client().files.refusal(tenant, file).stream())
                 .findFirst();
     }
 

@@ -29,7 +29,7 @@ public final class OutgoingSamples {
     private final BiConsumer<Lane, byte[]> messages;
     private final Map<Lane, WriteRequestBuilder> open = new EnumMap<>(Lane.class);
 
-    /** The samples that share requests, in the order that keeps each series in order. Files store the ordinal. */
+    /** The samples that share requests, in the order that keeps each series in order. */
     public enum Lane {
         NATIVE_HISTOGRAMS,
         /** In order, but old. */

@@ -69,9 +69,6 @@ final class Watched {
         }
 
         @Override
-        public void scrape(int number, Map<String, String> jobs) {}
-
-        @Override
         public SampleSink sink(int number) {
             return (time, samples) -> samples.forEach((labels, sample) -> store(labels, time, sample));
         }

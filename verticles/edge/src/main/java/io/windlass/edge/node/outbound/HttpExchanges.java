@@ -55,7 +55,7 @@ public final class HttpExchanges {
                 prepared -> new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
                         .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
         SecretFiles.read(vertx, egress.files(), call.tenant(), call.options())
-                .compose(files -> prepare(call, files, timeoutMillis))
+                .compose(files -> prepare(call, body, files, timeoutMillis))
                 .compose(send)
                 .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                 .onComplete(result::tryComplete, result::tryFail);

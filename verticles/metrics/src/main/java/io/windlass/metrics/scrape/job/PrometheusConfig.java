@@ -71,6 +71,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinati
             file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
         }
         OtlpOptions.read(file.section("otlp"));
+        List<Destination> destinations = Destination.all(file, memory);
         file.end();
         return new PrometheusConfig(jobs, destinations, file);
     }
