@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /** The query endpoints of the Prometheus API. Used by workers. */
 public final class QueryApi {
@@ -102,8 +101,8 @@ public final class QueryApi {
 
     /** Lets the outside store answer. It gets only the known parameters, since others may choose a tenant. */
     ApiHandler.Call passedTo(OutsideStore store, DescribedPath path) {
-        List<String> known =
-                Stream.concat(path.needed().stream(), path.others().stream()).toList();
+        List<String> known = new ArrayList<>(path.needed());
+        known.addAll(path.others());
         return asked -> answer(asked, budget -> {
             path.needed().forEach(asked.parameters()::needed);
             String label = String.join("", asked.path());

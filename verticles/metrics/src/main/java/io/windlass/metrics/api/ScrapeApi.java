@@ -19,8 +19,8 @@ import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
 import io.windlass.metrics.scrape.Scrapes;
-import io.windlass.metrics.scrape.job.Destination;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ public final class ScrapeApi {
                 return ApiAnswer.problem(Gate.forbidden("the job " + job.name() + ": " + refusal.get()));
             }
         }
-        for (Destination to : config.destinations()) {
+        for (RemoteWriteTarget to : config.destinations()) {
             scrapes.fileRefusal(asked.tenant(), to)
                     .ifPresent(why -> config.file().warn("remote_write", "samples wait: " + why));
         }

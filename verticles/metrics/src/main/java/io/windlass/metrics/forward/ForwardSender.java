@@ -11,7 +11,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.forward.ForwardQueue.Request;
 import io.windlass.metrics.remote.Snappy;
-import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.tsdb.OutgoingSamples.Lane;
 import io.windlass.metrics.tsdb.WriteRequest;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class ForwardSender {
     private static final int SPLITS_MAX = 500;
 
     final ForwardQueue queue;
-    volatile Destination to;
+    volatile RemoteWriteTarget to;
 
     private final Shared shared;
     private final int rights;
@@ -53,7 +53,7 @@ final class ForwardSender {
     record Shared(HttpExchanges http, WorkerExecutor workers, LongAdder sent, LongAdder lost) {}
 
     /** Creates a sender that reaches addresses and files as the tenant {@code rights}. */
-    ForwardSender(Shared shared, ForwardQueue queue, Destination to, int rights, MemoryPool memory) {
+    ForwardSender(Shared shared, ForwardQueue queue, RemoteWriteTarget to, int rights, MemoryPool memory) {
         this.shared = shared;
         this.queue = queue;
         this.to = to;

@@ -3,7 +3,7 @@ package io.windlass.metrics.forward;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.metrics.promql.series.Labels;
-import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.tsdb.OutgoingSamples.HistogramForm;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.HashMap;
@@ -52,14 +52,14 @@ public record ForwardSettings(String url, String token, String queryUrl, String 
         return labels.get(TENANT_LABEL).equals(tenant) ? labels : labels.with(TENANT_LABEL, tenant);
     }
 
-    Destination destination(int tenant) {
+    RemoteWriteTarget destination(int tenant) {
 
-        return new Destination(
+        return new RemoteWriteTarget(
                 NAME,
                 url.replace(TENANT, Integer.toUnsignedString(tenant)),
                 headers(tenant),
                 HttpOptions.PLAIN,
-                Destination.TIMEOUT_MILLIS,
+                RemoteWriteTarget.TIMEOUT_MILLIS,
                 labelsTenants() ? labels -> labeled(labels, label(tenant)) : labels -> labels,
                 kind.equals(VICTORIA) ? HistogramForm.VMRANGE : HistogramForm.NATIVE);
     }

@@ -4,7 +4,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.config.Yaml;
-import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.OutgoingSamples;
@@ -82,14 +82,14 @@ final class TenantForwarding {
     private List<String> open(String file) throws IOException {
         memory.close();
         memory = node.room.arrival(tenant);
-        List<Destination> all = Destination.all(Section.of(Yaml.read(file)), memory::take);
-        for (Destination to : all) {
+        List<RemoteWriteTarget> all = RemoteWriteTarget.all(Section.of(Yaml.read(file)), memory::take);
+        for (RemoteWriteTarget to : all) {
             open(to, tenant, node.memoryOfFiles.ofTenant(tenant));
         }
-        return all.stream().map(Destination::name).toList();
+        return all.stream().map(RemoteWriteTarget::name).toList();
     }
 
-    private void open(Destination to, int rights, MemoryPool pool) throws IOException {
+    private void open(RemoteWriteTarget to, int rights, MemoryPool pool) throws IOException {
         if (senders.containsKey(to.name())) {
             senders.get(to.name()).to = to;
         } else {
@@ -101,7 +101,7 @@ final class TenantForwarding {
     /** Queues a batch; throws a {@link NoRoomException} if the outside store's queue does not take it. */
     void add(SampleBatch batch, long nowMillis) {
         for (ForwardSender sender : senders()) {
-            Destination to = sender.to;
+            RemoteWriteTarget to = sender.to;
             boolean isOnlyCopy = node.settings.isOutside() && to.name().equals(ForwardSettings.NAME);
             if (isOnlyCopy && (isFull(sender.queue) || (sender.isBehind() && !node.room.hasDiskRoom()))) {
                 throw NoRoomException.disk(

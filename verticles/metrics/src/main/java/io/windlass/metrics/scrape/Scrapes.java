@@ -1,6 +1,6 @@
 package io.windlass.metrics.scrape;
 
-import io.windlass.metrics.scrape.job.Destination;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import io.windlass.metrics.scrape.job.Target;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class Scrapes {
     }
 
     /** The same for the secrets of a store. */
-    public Optional<String> fileRefusal(int tenant, Destination to) {
+    public Optional<String> fileRefusal(int tenant, RemoteWriteTarget to) {
         return to.http().files().stream()
                 .flatMap(file -> shared.client().files.refusal(tenant, file).stream())
                 .findFirst();

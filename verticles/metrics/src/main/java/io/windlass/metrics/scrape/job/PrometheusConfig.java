@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
  *
  * @param file as it is written, with its warnings and its unsupported members
  */
-public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinations, Section file) {
+public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> destinations, Section file) {
     private static final int JOBS_MAX = 1_000;
 
     /** The members that change nothing of what is collected, with what takes their place. */
@@ -71,7 +71,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, List<Destination> destinati
             file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
         }
         OtlpOptions.read(file.section("otlp"));
-        List<Destination> destinations = Destination.all(file, memory);
+        List<RemoteWriteTarget> destinations = RemoteWriteTarget.all(file, memory);
         file.end();
         return new PrometheusConfig(jobs, destinations, file);
     }

@@ -102,7 +102,7 @@ class PrometheusConfigTest {
 
         assertEquals(
                 List.of("http://b/w"),
-                config.destinations().stream().map(Destination::url).toList());
+                config.destinations().stream().map(RemoteWriteTarget::url).toList());
         assertEquals(
                 List.of("remote_write: an entry gets no samples: [0].sigv4: there is no such field"),
                 config.file().warnings());

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
  * @param name names its queue on disk
  * @param relabeling returns no labels for a series that is not sent
  */
-public record Destination(
+public record RemoteWriteTarget(
         String name,
         String url,
         Map<String, String> headers,
@@ -36,14 +36,14 @@ public record Destination(
     private static final String MEMBER = "remote_write";
 
     /** Reads those of a {@code prometheus.yml}. A faulty one is left out with a warning, so that the jobs run. */
-    public static List<Destination> all(Section file, LongConsumer memory) {
+    public static List<RemoteWriteTarget> all(Section file, LongConsumer memory) {
         Map<String, String> external = Globals.read(file.section("global")).externalLabels();
-        Map<String, Destination> all = new LinkedHashMap<>();
+        Map<String, RemoteWriteTarget> all = new LinkedHashMap<>();
         int index = 0;
         for (JsonNode node : file.has(MEMBER) ? file.node().path(MEMBER) : List.<JsonNode>of()) {
             try {
                 Section entry = Section.of(node, "[" + index++ + "]");
-                Destination one = read(entry, external, memory);
+                RemoteWriteTarget one = read(entry, external, memory);
                 if (all.size() == COUNT_MAX || all.putIfAbsent(one.name, one) != null) {
                     throw entry.invalid(
                             "name", "a file may have " + COUNT_MAX + " entries, with different names or URLs");
@@ -56,7 +56,7 @@ public record Destination(
         return List.copyOf(all.values());
     }
 
-    private static Destination read(Section entry, Map<String, String> external, LongConsumer memory) {
+    private static RemoteWriteTarget read(Section entry, Map<String, String> external, LongConsumer memory) {
         for (String name :
                 List.of("queue_config", "metadata_config", "send_exemplars", "round_robin_dns", "protobuf_message")) {
             if (entry.has(name)) {
@@ -65,7 +65,7 @@ public record Destination(
         }
         String url = HttpConfig.url(entry, "url");
         Relabeling steps = Relabeling.read(entry, "write_relabel_configs", memory);
-        Destination read = new Destination(
+        RemoteWriteTarget read = new RemoteWriteTarget(
                 UUID.nameUUIDFromBytes(
                                 entry.text("name").orElse(Urls.masked(url)).getBytes(StandardCharsets.UTF_8))
                         .toString(),
