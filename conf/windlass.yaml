@@ -58,6 +58,8 @@ outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
   proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128
   direct: [localhost, 127.0.0.1, "::1"]   # hosts that are called without it; .example.org: its subdomains
   authority: ""     # a PEM file of certificate authorities, trusted beside those of the JVM
+  directories: auto # the directories whose files scrape jobs and receivers may name, such as [/etc/prometheus];
+                    # auto: none, but all in a data directory of 0.3.0 or earlier
 
 binary:
   port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port
@@ -105,6 +107,9 @@ metrics:
   forward:
     url: ""         # another store that gets all samples by remote_write; empty: disabled
     token: ""       # the bearer token for that store
+    kind: ""        # victoriametrics, mimir or thanos: how that store gets tenants and histograms; empty: as mimir
+    query: ""       # the URL in front of its /api/v1/query, which makes it the only store; empty: the node keeps samples
+    mebibytes: 4096 # the disk for the samples of one tenant that wait for one store
   queue:
     topic: ""       # a topic of the node's own queue that samples are read from; empty: disabled
   kafka:

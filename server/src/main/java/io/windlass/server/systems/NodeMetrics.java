@@ -13,7 +13,6 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.Metrics;
 import io.windlass.metrics.NodeAlerts;
 import io.windlass.metrics.remote.ClusterPeers;
-import io.windlass.metrics.remote.RemoteOutputs;
 import io.windlass.metrics.tsdb.SampleTopic;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
@@ -60,8 +59,9 @@ public final class NodeMetrics {
             BooleanSupplier hasDiskRoom) {
         this.config = config;
         this.registry = registry;
+        this.outside = out.calls();
         if (!config.systems().has(Systems.Name.METRICS)) {
-            this.outside = out.calls();
+
             this.parts = Optional.empty();
             return;
         }
@@ -74,6 +74,7 @@ public final class NodeMetrics {
                 () -> FileHolders.of(
                         partitions.cluster(),
                         config.groups().of(GroupKind.METRICS).first()));
+        var entries = out.alertEntries(nodes);
         Metrics metrics = new Metrics(
                 vertx,
                 root.resolve(DIRECTORY),
@@ -82,15 +83,17 @@ public final class NodeMetrics {
                         config.memory().pool(MemoryPart.SERIES),
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom),
-                new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
-                out.retentionLog(),
+                new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),
+                out.retentionLog(entries),
                 config.access().isLegacy());
-        Outside calls = out.calls();
-        NodeAlerts alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), calls, config.ways());
-        this.outside = alerts.outside();
-        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, calls, nodes.node())));
+
+        NodeAlerts alerts = new NodeAlerts(
+                vertx, metrics, entries, outside, config.ways(), config.memory().pool(MemoryPart.ALERTS));
+
+        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, outside, nodes.node())));
         metrics.register(registry);
         alerts.register(registry);
+        alerts.start();
     }
 
     /** Returns {@code http} with the metrics and alerting routes added. */
@@ -99,12 +102,12 @@ public final class NodeMetrics {
             return http;
         }
         NodeAlerts alerts = parts.get().alerts();
-        return http.with(parts.get().metrics().handlers(http.callers(), http.bodies(), alerts, version))
+        return http.with(parts.get().metrics().handlers(http.callers(), http.bodies(), version))
                 .with(alerts.pushHandlers(http.callers(), http.bodies()))
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }
 
-    /** The dispatcher for the outbound calls of partitions, including calls to alerting. */
+    /** The dispatcher for the outbound calls of partitions. */
     public Outside outside() {
         return outside;
     }

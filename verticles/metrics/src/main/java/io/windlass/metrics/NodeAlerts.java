@@ -7,13 +7,11 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.effect.RoundCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
-import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.api.AlertHandlers;
 import io.windlass.metrics.api.ApiForwarder;
@@ -21,19 +19,17 @@ import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.Workers;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
-import io.windlass.metrics.scrape.LeaderScrapes;
 import java.util.List;
-import java.util.Map;
 
 /** Connects the rule evaluation and the notifications of a node to its samples. */
 public final class NodeAlerts implements Samples {
     private final Vertx vertx;
     private final RuleSamples samples;
     private final Metrics metrics;
-    private final Outside outside;
+
     private final ApiForwarder forwarder;
     private final AlertRounds rounds;
-    private final LeaderScrapes led;
+
     private final NodePushes pushes;
 
     /**
@@ -41,36 +37,20 @@ public final class NodeAlerts implements Samples {
      *
      * @param outside to other programs and to the systems of the node
      */
-    public NodeAlerts(Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
+    public NodeAlerts(
+            Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways, MemoryPool memory) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
         this.metrics = metrics;
         this.forwarder = metrics.forwarder();
-        this.outside = outside;
-        this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
-        this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
+
+        this.rounds = new AlertRounds(vertx, entries, outside, this, ways, memory);
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
-    /** Returns an {@link Outside} that also runs alert rounds. */
-    public Outside outside() {
-        return (call, onResult) -> {
-            if (call instanceof RoundCall round) {
-                rounds.run(round, onResult);
-            } else {
-                outside.send(call, onResult);
-            }
-        };
-    }
-
-    /** The jobs that scrape targets, which are noted beside the rules. */
-    ScrapeNotes scrapeNotes() {
-        return new ScrapeNotes(rounds);
-    }
-
-    @Override
-    public void scrape(int tenant, Map<String, String> jobs) {
-        led.told(tenant, jobs);
+    /** Begins to evaluate and page whenever this node acts. */
+    public void start() {
+        rounds.start();
     }
 
     /** Registers the meters of alerting. */
@@ -86,7 +66,7 @@ public final class NodeAlerts implements Samples {
 
     /** Stops evaluating rules. */
     public Future<Void> stop() {
-        return pushes.stop().transform(done -> led.stop()).transform(done -> rounds.stop());
+        return pushes.stop().transform(done -> rounds.stop());
     }
 
     /** The addresses at which alerts are served. */
@@ -102,7 +82,7 @@ public final class NodeAlerts implements Samples {
 
     @Override
     public SampleSource of(int tenant) {
-        return samples.of(tenant);
+        return metrics.outside().<SampleSource>map(store -> store.of(tenant)).orElseGet(() -> samples.of(tenant));
     }
 
     @Override
@@ -112,7 +92,7 @@ public final class NodeAlerts implements Samples {
 
     @Override
     public boolean isWhole() {
-        return metrics.hasAllSamples();
+        return metrics.outside().isPresent() || metrics.hasAllSamples();
     }
 
     @Override

@@ -33,12 +33,14 @@ public final class SampleCopy {
     public static final List<FileKind> KINDS = List.of(
             new FileKind("sample log", "metrics/[0-9]+/[0-9]+[.]head", RecordFile::check, Repair.REWRITE),
             new FileKind("retention", "metrics/[0-9]+/(retention|usual)", RecordFile::check, Repair.REWRITE),
-            new FileKind("series", "metrics/[0-9]+/series", RecordFile::check, Repair.SALVAGE),
+            new FileKind("series", "metrics/[0-9]+/(series|tombstones)", RecordFile::check, Repair.SALVAGE),
             new FileKind(
                     "sample block",
                     "metrics/[0-9]+/[0-9]+-[0-9]+-[0-9]+[.][a-z0-9]+",
                     BlockCheck::open,
                     Repair.SALVAGE),
+            // Records are checked when they are sent; the copy of the file is written again from the log.
+            FileKind.unchecked("forwarding queue", "metrics/forward/.+"),
             // It has a checksum, and is written every minute.
             FileKind.unchecked("catch-up times", "metrics/fetched"));
 
@@ -91,7 +93,7 @@ public final class SampleCopy {
 
     private static List<String> names(ReadableDisk disk, String directory) throws IOException {
         return disk.list(directory).stream()
-                .filter(name -> name.matches("series|retention|usual|[0-9-]+\\.[a-z0-9]+"))
+                .filter(name -> name.matches("series|tombstones|retention|usual|[0-9-]+\\.[a-z0-9]+"))
                 .toList();
     }
 

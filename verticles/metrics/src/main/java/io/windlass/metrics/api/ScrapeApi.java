@@ -4,22 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
-import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.config.NamedPage;
 import io.windlass.metrics.config.Secrets;
+import io.windlass.metrics.config.Section;
 import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
-import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,21 +37,16 @@ public final class ScrapeApi {
 
     private final Scrapes scrapes;
     private final ScrapeNotes notes;
-    private final ClusterPeers nodes;
+    final ScrapeDuty duty;
 
-    /**
-     * Answers of one node.
-     *
-     * @param notes where the jobs of all nodes stand
-     */
-    public ScrapeApi(Scrapes scrapes, ScrapeNotes notes, ClusterPeers nodes) {
-        this.scrapes = scrapes;
-        this.notes = notes;
-        this.nodes = nodes;
+    public ScrapeApi(ScrapeDuty duty) {
+        this.scrapes = duty.scrapes;
+        this.notes = duty.notes;
+        this.duty = duty;
     }
 
-    Entries entries() {
-        return notes.entries();
+    ScrapeNotes notes() {
+        return notes;
     }
 
     TargetsApi targets() {
@@ -64,8 +60,9 @@ public final class ScrapeApi {
         }
         ScrapeJob job = ScrapeJob.read(name, ScrapeJob.sent(asked.body()), Matchers.limit());
         job.config().refuseUnsupported();
-        if (!scrapes.mayNameFiles(asked.tenant(), job)) {
-            return ApiAnswer.problem(Gate.forbidden(Scrapes.NO_FILES));
+        Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
+        if (refusal.isPresent()) {
+            return ApiAnswer.problem(Gate.forbidden(refusal.get()));
         }
         if (Urls.hasMask(job.config().node().path("http").asText())) {
             throw QueryException.badData(Urls.maskRefusal("http"));
@@ -73,7 +70,7 @@ public final class ScrapeApi {
         ScrapeJob.checkTargets(List.of(job));
         refuseUploaded(notes.all(asked.tenant()), name);
         notes.put(asked.tenant(), asked.version(), name, job.config().node().toString(), job.isShort());
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return json(single(job));
     }
 
@@ -81,13 +78,6 @@ public final class ScrapeApi {
         if (!texts.containsKey(name) && namesInFile(texts).contains(name)) {
             throw QueryException.badData(
                     "the scrape job " + name + " belongs to the prometheus.yml: upload that again");
-        }
-    }
-
-    /** Begins at once; a node that does not lead leaves it to the one that does. */
-    private void follow(int tenant) {
-        if (nodes.isLeading()) {
-            scrapes.follow(tenant, notes.all(tenant));
         }
     }
 
@@ -120,7 +110,7 @@ public final class ScrapeApi {
             return absent("scrape job " + name);
         }
         notes.remove(asked.tenant(), asked.version(), name);
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return ApiAnswer.DONE;
     }
 
@@ -129,9 +119,16 @@ public final class ScrapeApi {
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
-        if (!config.jobs().stream().allMatch(job -> scrapes.mayNameFiles(asked.tenant(), job))) {
-            String members = String.join(", ", config.file().fileMembers());
-            return ApiAnswer.problem(Gate.forbidden(members + ": " + Scrapes.NO_FILES));
+        config.file().refuseNewer(duty.nodes.api().lacks(4) && !isSet(asked, "skip_unsupported"));
+        for (ScrapeJob job : config.jobs()) {
+            Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
+            if (refusal.isPresent()) {
+                return ApiAnswer.problem(Gate.forbidden("the job " + job.name() + ": " + refusal.get()));
+            }
+        }
+        for (RemoteWriteTarget to : config.destinations()) {
+            scrapes.fileRefusal(asked.tenant(), to)
+                    .ifPresent(why -> config.file().warn("remote_write", "samples wait: " + why));
         }
         ScrapeJob.checkTargets(config.jobs());
         Map<String, String> texts = notes.all(asked.tenant());
@@ -141,7 +138,7 @@ public final class ScrapeApi {
             }
         }
         notes.putFile(asked.tenant(), asked.version(), config.file().node().toString(), isSet(asked, "dry_run"));
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         ObjectNode answer = summary(config);
         List<String> removed = namesInFile(texts);
         config.jobs().forEach(job -> removed.remove(job.name()));
@@ -149,11 +146,7 @@ public final class ScrapeApi {
     }
 
     private static boolean isSet(ApiRequest asked, String name) {
-        List<String> values = asked.parameters().all(name);
-        if (!List.of("true", "false").containsAll(values)) {
-            throw QueryException.badData("the parameter " + name + " has to be true or false");
-        }
-        return values.contains("true");
+        return Section.flag(name, asked.parameters().all(name), false);
     }
 
     ApiAnswer getFile(ApiRequest asked) throws IOException {
@@ -169,7 +162,7 @@ public final class ScrapeApi {
             return absent("prometheus.yml");
         }
         notes.putFile(asked.tenant(), asked.version(), "", false);
-        follow(asked.tenant());
+        duty.read(asked.tenant());
         return ApiAnswer.DONE;
     }
 
@@ -187,7 +180,12 @@ public final class ScrapeApi {
     private static Optional<PrometheusConfig> file(Map<String, String> texts) {
         Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
                 .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
-        config.ifPresent(read -> read.file().hideIgnored());
+        config.ifPresent(read -> {
+            read.file().hideIgnored();
+            for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
+                headers.properties().forEach(header -> header.setValue(TextNode.valueOf(Secrets.MASK)));
+            }
+        });
         return config;
     }
 

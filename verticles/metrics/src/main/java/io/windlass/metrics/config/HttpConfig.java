@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the {@code http_config} of Prometheus and Alertmanager. */
 public final class HttpConfig {
@@ -41,7 +42,7 @@ public final class HttpConfig {
 
     /**
      * Reads the members of an HTTP client. A scrape job has others beside them, so the caller
-     * {@link Section#end ends} the section, and refuses {@link Section#fileMembers} of a tenant
+     * {@link Section#end ends} the section, and refuses {@link Section#files} of a tenant
      * other than 0.
      */
     public static HttpOptions read(Section config) {
@@ -139,12 +140,23 @@ public final class HttpConfig {
         return login;
     }
 
+    private static void checkHeader(Section all, String name) {
+        if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+            throw all.invalid(name, "this header cannot be set");
+        }
+    }
+
+    /** Reads headers that have one text each. */
+    public static Map<String, String> plainHeaders(Section all) {
+        all.names().forEach(name -> checkHeader(all, name));
+        return all.names().stream()
+                .collect(Collectors.toMap(name -> name, name -> line(all, name).text()));
+    }
+
     private static List<Header> headers(Section all) {
         List<Header> headers = new ArrayList<>();
         for (String name : all.names()) {
-            if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-                throw all.invalid(name, "this header cannot be set");
-            }
+            checkHeader(all, name);
             Section header = all.section(name);
             for (String kind : List.of("values", "secrets")) {
                 for (String text : header.texts(kind)) {

@@ -22,6 +22,7 @@ public final class Engine {
 
     private final SampleSource source;
     private final boolean experimental;
+    private final long lookbackMillis;
 
     public Engine(SampleSource source) {
         this(source, false);
@@ -35,8 +36,21 @@ public final class Engine {
      *     them
      */
     Engine(SampleSource source, boolean experimental) {
+        this(source, experimental, Context.LOOKBACK_MILLIS);
+    }
+
+    private Engine(SampleSource source, boolean experimental, long lookbackMillis) {
+        this.lookbackMillis = lookbackMillis;
         this.source = source;
         this.experimental = experimental;
+    }
+
+    /** An engine whose selectors ignore samples older than {@code millis}. */
+    public Engine withLookback(long millis) {
+        if (source instanceof QuerySource) {
+            throw QueryException.badData("lookback_delta is a setting of the outside store");
+        }
+        return new Engine(source, experimental, millis);
     }
 
     /**
@@ -54,6 +68,9 @@ public final class Engine {
      * @throws QueryException if the query cannot be read or has no result
      */
     public QueryResult instant(String query, long atMillis, SampleBudget budget) {
+        if (source instanceof QuerySource outside) {
+            return outside.instant(query, atMillis, budget);
+        }
         Expression expression = parse(query, Scope.INSTANT, budget);
         Grid grid = new Grid(atMillis, 0, 1);
         Remarks remarks = new Remarks(query);
@@ -86,6 +103,9 @@ public final class Engine {
             throw QueryException.badData("exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
                     + " the query resolution (?step=XX)");
         }
+        if (source instanceof QuerySource outside) {
+            return outside.range(query, fromMillis, toMillis, stepMillis, budget);
+        }
         Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
         Expression expression = parse(query, scope, budget);
         if (expression.type() != Expression.Type.VECTOR && expression.type() != Expression.Type.SCALAR) {
@@ -110,7 +130,7 @@ public final class Engine {
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
         Columns columns = new Columns(experimental);
         NativeHistograms histograms = new NativeHistograms(budget, remarks);
-        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms), grid);
+        return new Evaluator(new Context(source, budget, grid, columns, remarks, histograms, lookbackMillis), grid);
     }
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {

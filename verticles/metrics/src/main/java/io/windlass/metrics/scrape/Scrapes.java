@@ -1,44 +1,52 @@
 package io.windlass.metrics.scrape;
 
-import io.windlass.kernel.endpoint.Principal;
+import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import io.windlass.metrics.scrape.job.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /**
- * The targets that this node scrapes: itself, and those of all jobs as long as it leads. Any thread
+ * The targets that this node scrapes: itself, and its share of those of all jobs. Any thread
  * but event loops.
  */
 public final class Scrapes {
-    /** The reason why a job of another tenant names no file. */
-    public static final String NO_FILES = "only tenant 0 may name files of the host: use http, and give secrets inline";
 
     static final int TARGETS_MAX = 10_000;
 
     private final ScrapePool.Shared shared;
     private final Map<Integer, TenantJobs> tenants = new ConcurrentHashMap<>();
     private final List<Scraper> own = new CopyOnWriteArrayList<>();
+    private volatile TargetShare share = TargetShare.ALL;
 
     /** Starts without targets. */
     public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns) {
         Discovery discovery = new Discovery(around, client, dns);
-        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX));
+        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX), () -> share);
     }
 
-    /** Whether {@code tenant} may name the files of this host that {@code job} has. */
-    public boolean mayNameFiles(int tenant, ScrapeJob job) {
-        return mayNameSecretFiles(tenant, job)
-                && (shared.client().as(tenant) == Principal.OWNER || !job.discoversInFiles());
+    /** The reason why {@code tenant} may not name the files that {@code job} has. */
+    public Optional<String> fileRefusal(int tenant, ScrapeJob job) {
+        ScrapeClient client = shared.client();
+        // A secret is sent to the target, so old data directories make no exception for other tenants.
+        return Stream.concat(
+                        job.secretFiles().map(file -> client.files.refusal(tenant, file)),
+                        job.targetFiles().map(file -> client.files.refusal(client.as(tenant), file)))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
-    /** Such a file is sent to the target, so old data directories make no exception. */
-    static boolean mayNameSecretFiles(int tenant, ScrapeJob job) {
-        return tenant == Principal.OWNER || !job.hasSecretFiles();
+    /** The same for the secrets of a store. */
+    public Optional<String> fileRefusal(int tenant, RemoteWriteTarget to) {
+        return to.http().files().stream()
+                .flatMap(file -> shared.client().files.refusal(tenant, file).stream())
+                .findFirst();
     }
 
     /** Scrapes a target that no job has, until the node stops. */
@@ -53,21 +61,24 @@ public final class Scrapes {
         tenants.computeIfAbsent(tenant, first -> new TenantJobs(tenant, shared)).follow(wanted, false);
     }
 
-    /** The tenants whose jobs this node scrapes. */
-    List<Integer> tenants() {
-        return tenants.keySet().stream()
-                .filter(tenant -> !tenants.get(tenant).isEmpty())
-                .toList();
+    /** Leaves the other targets to other nodes, from the next {@link #discover} on. */
+    public void share(TargetShare next) {
+        share = next;
     }
 
     /** Another node goes on with all jobs: their series have not ended. */
-    void handOver() {
+    public void handOver() {
         tenants.values().forEach(jobs -> jobs.follow(Map.of(), true));
     }
 
     /** Reads the sources of targets that are due. */
-    void discover() {
+    public void discover() {
         tenants.values().forEach(TenantJobs::discover);
+    }
+
+    /** The number of targets of jobs that this node scrapes. */
+    public int targets() {
+        return TARGETS_MAX - shared.places().availablePermits();
     }
 
     /** The targets of a tenant, job by job. */

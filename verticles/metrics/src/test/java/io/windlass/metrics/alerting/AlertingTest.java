@@ -1,13 +1,13 @@
 package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleFile;
@@ -16,13 +16,9 @@ import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Yaml;
-import io.windlass.metrics.promql.limits.QueryException;
-import io.windlass.metrics.promql.series.Labels;
-import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,10 +92,10 @@ class AlertingTest {
         disk("a", 0.95);
         watched.pass(100);
 
-        List<String> told = watched.events.stream().map(Notification::to).toList();
+        List<String> told = watched.events.stream().map(Announcement::event).toList();
         assertEquals(List.of("alert.firing", "alert.resolved", "alert.firing"), told);
-        assertEquals(3, watched.events.stream().map(Notification::id).distinct().count());
-        JsonNode data = Json.tree(watched.events.get(1).body());
+        assertEquals(3, watched.events.stream().map(Announcement::id).distinct().count());
+        JsonNode data = Json.tree(JsonWriter.write(watched.events.get(1).data()).toString());
         assertEquals("DiskFull", data.path("alert").asText());
         assertEquals("a", data.at("/labels/host").asText());
         assertTrue(data.has("ended_at"));
@@ -173,8 +169,7 @@ class AlertingTest {
         disk("a", 0.25);
         watched.pass(10);
 
-        Labels labels = Labels.of("__name__", "host:disk_used:max", "host", "a");
-        assertEquals(Map.of(labels, 0.25), watched.recorded);
+        assertEquals(0.25, watched.last("__name__", "host:disk_used:max", "host", "a"));
     }
 
     @Test
@@ -192,9 +187,11 @@ class AlertingTest {
         assertEquals("firing", body.path("status").asText());
         assertEquals("a", body.path("alerts").get(0).path("labels").path("host").asText());
         assertEquals("Alert. a is 95% full.", watched.messages.get(1).body());
-        assertEquals(
-                120_000,
-                watched.messages.get(2).nextAt() - watched.messages.get(1).nextAt());
+        watched.pass(99);
+        assertEquals(2, watched.messages.size());
+        watched.restart();
+        watched.pass(1);
+        assertEquals("+15552", watched.messages.get(2).to());
     }
 
     @Test
@@ -202,14 +199,10 @@ class AlertingTest {
         watched.put(Kind.RECEIVER, "oncall", "{\"phone\":{\"to\":[\"+15551\",\"+15552\"]}}");
         disk("a", 0.95);
         watched.pass(120);
-        Notification second = watched.messages.get(1);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
-        assertTrue(watched.board().messages.containsKey(second.id()));
-
         disk("a", 0.5);
-        watched.pass(60);
-        AlertRounds.endEscalations(watched.board(), second.nextAt());
-        assertFalse(watched.board().messages.containsKey(second.id()));
+        watched.pass(600);
+
+        assertEquals(List.of("+15551: "), watched.told());
     }
 
     @Test
@@ -289,15 +282,6 @@ class AlertingTest {
     }
 
     @Test
-    void aRuleWithTooManyAlertsFailsAlone() {
-        for (int i = 0; i <= AlertState.ENTRIES_MAX; i++) {
-            disk("h" + i, 0.95);
-        }
-        assertThrows(QueryException.class, () -> watched.pass(10));
-        assertEquals(List.of(), watched.board().changes());
-    }
-
-    @Test
     void aSeriesThatIsUnfitFailsItsRuleButNotItsNeighbours() {
         watched.rules("""
                 name: disk
@@ -313,17 +297,9 @@ class AlertingTest {
         disk("b".repeat(7_000), 1);
         disk("c".repeat(17_000), 1);
 
-        assertThrows(QueryException.class, () -> watched.pass(1));
+        watched.pass(1);
+        assertEquals(List.of(Alert.TOO_LONG), watched.errors());
         assertEquals(List.of("Full FIRING", "Full FIRING"), watched.states());
-    }
-
-    @Test
-    void aMessageAboutALongAlertFitsTheLog() {
-        watched.put(Kind.RECEIVER, "oncall", "{\"webhook\":{\"url\":\"http://127.0.0.1:9/\"}}");
-        watched.rules(DISK.replace("full\"", "x".repeat(11_000) + "\""));
-        disk("a", 0.95);
-        watched.pass(120);
-        assertTrue(AlertState.fits(watched.messages.get(0)));
     }
 
     @Test
@@ -332,21 +308,6 @@ class AlertingTest {
                 {"matchers":[{"name":"a","value":"b"}],"endsAt":"2100-01-01T00:00:00Z"}
                 """;
         assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", watched.now()));
-    }
-
-    @Test
-    void seriesThatARuleNoLongerWritesAreStale() {
-        List<Boolean> stale = new ArrayList<>();
-        StaleMarkers markers = new StaleMarkers(
-                (time, samples) -> samples.values().forEach(value -> stale.add(Series.isStale(value))));
-        Map<Labels, Double> one = Map.of(Labels.of("host", "a"), 1.0);
-
-        markers.sink("rule").add(1, one);
-        markers.sink("rule").add(2, Map.of());
-        markers.sink("rule").add(3, one);
-        markers.retain(Set.of(), 4);
-
-        assertEquals(List.of(false, true, false, true), stale);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
@@ -22,16 +23,26 @@ import java.util.function.Consumer;
 public final class FakeNode implements Outside {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
+    final List<String> events = new CopyOnWriteArrayList<>();
 
     /** Gets a permit for each change that is refused while {@link #isLeaderless}. */
     final Semaphore refusals = new Semaphore(0);
 
     volatile boolean isLeaderless;
 
+    /** The clock by which a node without a leader begins to act alone. */
+    volatile long millis;
+
+    private final Duty duty = new Duty(() -> !isLeaderless, () -> isLeaderless, () -> millis);
+
     private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
 
     /** A request to a receiver. */
-    record Request(HttpCall call, Consumer<CallResult> onResult) {
+    record Request(OutboundCall sent, Consumer<CallResult> onResult) {
+        HttpCall call() {
+            return (HttpCall) sent;
+        }
+
         void answer(int status) {
             onResult.accept(CallResult.of(status, JsonMembers.NONE));
         }
@@ -39,12 +50,17 @@ public final class FakeNode implements Outside {
 
     @Override
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
-        requests.add(new Request((HttpCall) call, onResult));
+        if (call instanceof Announcement event) {
+            events.add(event.id());
+            onResult.accept(CallResult.of(200, JsonMembers.NONE));
+        } else {
+            requests.add(new Request(call, onResult));
+        }
     }
 
     /** The entries, under the rules of the real feature. */
     public Entries entries(Vertx vertx) {
-        return new Entries(this::run, vertx.getOrCreateContext());
+        return new Entries(this::run, vertx.getOrCreateContext(), duty);
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {

@@ -2,6 +2,7 @@ package io.windlass.metrics.scrape.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.config.Globals;
+import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.function.LongConsumer;
  *
  * @param file as it is written, with its warnings and its unsupported members
  */
-public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
+public record PrometheusConfig(List<ScrapeJob> jobs, List<RemoteWriteTarget> destinations, Section file) {
     private static final int JOBS_MAX = 1_000;
 
     /** The members that change nothing of what is collected, with what takes their place. */
@@ -28,8 +29,6 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
             "the node routes alerts itself, and does not relabel them: upload"
                     + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
                     + " over to Alertmanager with a receiver",
-            "remote_write",
-            "forwarding is a setting of the node: set metrics.forward.url",
             "remote_read",
             "queries read only the samples of this store: copy others with" + " windlass import",
             "storage",
@@ -71,11 +70,10 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
         if (file.has("scrape_config_files")) {
             file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
         }
-        if (file.has("otlp")) {
-            file.unsupported("otlp", "OTLP has no options: set the attributes in the collector");
-        }
+        OtlpOptions.read(file.section("otlp"));
+        List<RemoteWriteTarget> destinations = RemoteWriteTarget.all(file, memory);
         file.end();
-        return new PrometheusConfig(jobs, file);
+        return new PrometheusConfig(jobs, destinations, file);
     }
 
     private static JobDefaults global(Section global) {
@@ -83,9 +81,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
         if (Globals.read(global).externalLabels().values().stream().anyMatch(value -> value.contains("$"))) {
             global.warn("external_labels", "variables are not expanded: write their values");
         }
-        if (global.duration("rule_query_offset").orElse(0L) > 0) {
-            global.warn("rule_query_offset", "it does not apply: rules query the present");
-        }
+
         if (global.has("query_log_file")) {
             global.warn("query_log_file", "queries are not logged");
         }

@@ -46,7 +46,7 @@ class PrometheusConfigTest {
         assertEquals(
                 new Limits(1_536, 9, 0, 0, 0, 0, 0),
                 jobs.get(1).rules().options().limits());
-        assertEquals(new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000)), Globals.ofFile(file));
+        assertEquals(new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000), 0), Globals.ofFile(file));
         assertEquals(List.of(), read(file).file().warnings());
     }
 
@@ -94,5 +94,17 @@ class PrometheusConfigTest {
     void aNameOrAMemberThatComesTwiceIsRefused() {
         assertThrows(QueryException.class, () -> read("scrape_configs: [{job_name: a}, {job_name: a}]"));
         assertThrows(QueryException.class, () -> read("scrape_configs: []\nscrape_configs: []"));
+    }
+
+    @Test
+    void aFaultyRemoteWriteIsNamedAndStopsNothingElse() {
+        PrometheusConfig config = read("remote_write: [{url: 'http://a/w', sigv4: {}}, {url: 'http://b/w'}]");
+
+        assertEquals(
+                List.of("http://b/w"),
+                config.destinations().stream().map(RemoteWriteTarget::url).toList());
+        assertEquals(
+                List.of("remote_write: an entry gets no samples: [0].sigv4: there is no such field"),
+                config.file().warnings());
     }
 }
