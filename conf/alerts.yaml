@@ -269,7 +269,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} cannot log the notifications that are due"
-          description: "The log of the node says why; if it is silent, a tenant has more groups or waiting messages than the limits allow."
+          description: "The log of the node says why; if it is silent, a tenant has more groups than the limits allow."
 
       - alert: WindlassNotificationsFail
         expr: increase(windlass_notifications_failed_total[15m]) > 2
