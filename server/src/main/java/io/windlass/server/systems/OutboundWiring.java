@@ -13,11 +13,8 @@ import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.partition.Freshness;
-import io.windlass.metrics.alerting.Duty;
+import io.windlass.metrics.NodeAlerts;
 import io.windlass.metrics.alerting.Entries;
-import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.metrics.api.SharedRetention;
 import io.windlass.metrics.remote.ClusterPeers;
@@ -48,27 +45,7 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     /** The alert state, which the node's feature of alerts keeps on the log. */
     Entries alertEntries(ClusterPeers nodes) {
         AlertsFeature alerts = Features.find(features, AlertsFeature.class);
-        Duty duty = new Duty(
-                nodes::isLeading,
-                () -> service.knows(alerts) && nodes.isLeaderless(),
-                () -> System.nanoTime() / 1_000_000);
-        return new Entries(
-                (plan, onReply) -> {
-                    // Each read of the alerts is a plan of one question.
-                    if (duty.isAlone()
-                            && plan.begin(1) instanceof Plan.Pending<Alerts, ?> step
-                            && step.action() instanceof Plan.Ask<Alerts> ask) {
-                        service.askAll(
-                                alerts,
-                                List.of(Read.good(ask.inquiries().get(0))),
-                                Freshness.ANY,
-                                replies -> onReply.accept(replies.get(0)));
-                    } else {
-                        service.run(alerts, plan, onReply);
-                    }
-                },
-                vertx.getOrCreateContext(),
-                duty);
+        return NodeAlerts.entries(vertx, service, alerts, nodes);
     }
 
     /** The same log, as the retention of samples needs it. */

@@ -6,20 +6,28 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
+import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
 import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
+import io.windlass.metrics.alertstore.Alerts;
+import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.metrics.api.AlertHandlers;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.Workers;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
+import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.scrape.LeaderScrapes;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +56,7 @@ public final class NodeAlerts implements Samples {
         this.forwarder = metrics.forwarder();
 
         this.rounds = new AlertRounds(vertx, entries, outside, this, ways, memory);
-        this.led = new LeaderScrapes(vertx, metrics.scrapes(), metrics.nodes(), scrapeNotes());
+        this.led = new LeaderScrapes(vertx, metrics.scrapes(), scrapeNotes());
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
@@ -65,6 +73,31 @@ public final class NodeAlerts implements Samples {
     @Override
     public void scrape(int tenant, Map<String, String> jobs) {
         led.told(tenant, jobs);
+    }
+
+    /** The entries of a node: the newest ones, or those of its replica while it acts alone. */
+    public static Entries entries(Vertx vertx, NodeService service, AlertsFeature alerts, ClusterPeers nodes) {
+        Duty duty = new Duty(
+                nodes::isLeading,
+                () -> service.knows(alerts) && nodes.isLeaderless(),
+                () -> System.nanoTime() / 1_000_000);
+        return new Entries(
+                (plan, onReply) -> {
+                    // Each read of the alerts is a plan of one question.
+                    if (duty.isAlone()
+                            && plan.begin(1) instanceof Plan.Pending<Alerts, ?> step
+                            && step.action() instanceof Plan.Ask<Alerts> ask) {
+                        service.askAll(
+                                alerts,
+                                List.of(Read.good(ask.inquiries().get(0))),
+                                Freshness.ANY,
+                                replies -> onReply.accept(replies.get(0)));
+                    } else {
+                        service.run(alerts, plan, onReply);
+                    }
+                },
+                vertx.getOrCreateContext(),
+                duty);
     }
 
     /** Registers the meters of alerting. */

@@ -69,4 +69,11 @@ final class AlertLog {
         }
         throw AlertingException.of(answer);
     }
+
+    List<Integer> tenants() {
+        List<Integer> found = new ArrayList<>();
+        await(partitions ->
+                Plan.ask(Route.lowest(0), (committed, now) -> Lookup.done(found::addAll, committed.tenants())));
+        return found;
+    }
 }

@@ -2,11 +2,9 @@ package io.windlass.metrics.alerting;
 
 import io.vertx.core.Context;
 import io.windlass.edge.json.JsonWriter;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
@@ -17,7 +15,6 @@ import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.alertstore.PushGroup;
 import io.windlass.metrics.config.AlertingException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -105,10 +102,7 @@ public final class Entries {
 
     /** The tenants that have entries. Only a node with a replica can ask. */
     public List<Integer> tenants() {
-        List<Integer> found = new ArrayList<>();
-        log.await(partitions ->
-                Plan.ask(Route.lowest(0), (committed, now) -> Lookup.done(found::addAll, committed.tenants())));
-        return found;
+        return log.tenants();
     }
 
     /** The tenants whose entries this node has read. */
@@ -268,11 +262,6 @@ public final class Entries {
         } finally {
             lock.unlock();
         }
-    }
-
-    /** Changes an entry whatever the version is, without waiting. Any thread may call it. */
-    void submit(int tenant, Change change, Consumer<Answer> onAnswer) {
-        log.run(submission(tenant, Optional.empty(), List.of(change)), onAnswer);
     }
 
     private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes) {

@@ -70,7 +70,7 @@ final class TenantRules {
 
     /** Ends the runs of changed and removed groups, and returns those that have to be started. */
     List<GroupRun> follow(AlertState board) {
-        for (GroupRun run : runs.values()) {
+        for (GroupRun run : List.copyOf(runs.values())) {
             if (!run.group.equals(board.rules.get(run.group.key()))) {
                 runs.remove(run.group.key());
                 run.written.values().forEach(abandoned::addAll);

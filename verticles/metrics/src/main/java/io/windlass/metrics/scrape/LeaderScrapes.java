@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.alerting.ScrapeNotes;
-import io.windlass.metrics.remote.ClusterPeers;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -15,16 +14,16 @@ public final class LeaderScrapes {
 
     private final Vertx vertx;
     private final Scrapes scrapes;
-    private final ClusterPeers nodes;
+
     private final ScrapeNotes notes;
     private final WorkerExecutor workers;
     private final long timer;
     private final Map<Integer, Long> toldAt = new ConcurrentHashMap<>();
 
-    public LeaderScrapes(Vertx vertx, Scrapes scrapes, ClusterPeers nodes, ScrapeNotes notes) {
+    public LeaderScrapes(Vertx vertx, Scrapes scrapes, ScrapeNotes notes) {
         this.vertx = vertx;
         this.scrapes = scrapes;
-        this.nodes = nodes;
+
         this.notes = notes;
         this.workers = vertx.createSharedWorkerExecutor("samples-jobs", 1);
         this.timer = vertx.setPeriodic(FOLLOW_MILLIS, each -> workers.executeBlocking(this::follow));
