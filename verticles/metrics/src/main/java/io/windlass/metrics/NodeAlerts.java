@@ -17,7 +17,6 @@ import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alerting.SampleSink;
 import io.windlass.metrics.alerting.Samples;
-import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
@@ -28,9 +27,7 @@ import io.windlass.metrics.api.Workers;
 import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
 import io.windlass.metrics.remote.ClusterPeers;
-import io.windlass.metrics.scrape.LeaderScrapes;
 import java.util.List;
-import java.util.Map;
 
 /** Connects the rule evaluation and the notifications of a node to its samples. */
 public final class NodeAlerts implements Samples {
