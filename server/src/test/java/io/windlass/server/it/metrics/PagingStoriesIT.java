@@ -161,7 +161,7 @@ class PagingStoriesIT {
 
     /** Brings back a share of the hosts that were paged about. */
     private void recover(double share) {
-        for (String host : onCall.down) {
+        for (String host : List.copyOf(onCall.down)) {
             if (expected.containsKey(team(host) + " " + host) && random.nextDouble() < share) {
                 onCall.down.remove(host);
                 OnCall.note(expected, team(host), host, "-");

@@ -86,7 +86,7 @@ final class Announcements {
             try {
                 outside.send(announcement.get(), result -> {
                     meters.count(Way.EVENT.word(), result.isSuccess(), result.isRefusal());
-                    attempts.compute(key, (same, open) -> result.isSuccess() || result.isRefusal() ? true : null);
+                    attempts.compute(key, (same, open) -> (result.isSuccess() || result.isRefusal()) ? true : null);
                 });
             } catch (RuntimeException malformed) {
                 meters.count(Way.EVENT.word(), false, true);

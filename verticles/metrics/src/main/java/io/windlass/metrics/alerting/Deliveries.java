@@ -52,7 +52,6 @@ final class Deliveries {
 
     private static final long STOP_SECONDS = 5;
 
-    private final Vertx vertx;
     private final Entries entries;
     private final NotificationSender sender;
     private final Executor workers;
@@ -61,11 +60,11 @@ final class Deliveries {
     private final Map<Integer, Paging> tenants = new ConcurrentHashMap<>();
 
     Deliveries(Vertx vertx, Entries entries, NotificationSender sender) {
-        this(vertx, entries, sender, on(vertx.createSharedWorkerExecutor("notifications", 2)));
+        this(entries, sender, on(vertx.createSharedWorkerExecutor("notifications", 2)));
     }
 
-    Deliveries(Vertx vertx, Entries entries, NotificationSender sender, Executor workers) {
-        this.vertx = vertx;
+    Deliveries(Entries entries, NotificationSender sender, Executor workers) {
+
         this.entries = entries;
         this.sender = sender;
         this.workers = workers;

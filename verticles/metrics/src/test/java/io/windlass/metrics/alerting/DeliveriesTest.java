@@ -56,7 +56,6 @@ class DeliveriesTest {
         entries = node.entries(vertx);
         var phone = new NotifierSettings.Phone("http://127.0.0.1:9/", "", Secret.of("token"), "+1000");
         leader = new Deliveries(
-                vertx,
                 entries,
                 new NotificationSender(node, new NotifierSettings(Optional.empty(), "", phone, "")),
                 Runnable::run);
