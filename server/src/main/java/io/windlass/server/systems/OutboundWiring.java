@@ -1,5 +1,6 @@
 package io.windlass.server.systems;
 
+import io.windlass.features.payment.PaymentFeature;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -31,11 +32,12 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
 
     /** Starts executing the partitions' outbound calls. */
     public void open(Outside outside, MeterRegistry registry) {
-        EffectRuns effects = new EffectRuns(vertx.getOrCreateContext(), outside);
+        var meters = Engines.find(features, PaymentFeature.class).map(payments -> new PaymentMeters(payments, registry));
+EffectRuns effects = new EffectRuns(vertx.getOrCreateContext(), meters.map(all -> all.counting(outside)).orElse(outside));
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
         service.whenHosted(partition -> {
-            effects.serve(partition);
+            effects.serve(partition); meters.ifPresent(all -> all.serve(partition));
             feeds.ifPresent(all -> all.serve(partition));
         });
     }

@@ -1,5 +1,7 @@
 package io.windlass.features.payment;
 
+import java.util.Map;
+import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.api.PaymentEndpoints;
 import io.windlass.features.payment.charges.ShopCommand;
 import io.windlass.features.payment.charges.ShopEvent;
@@ -89,7 +91,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                                     ModeCommand.class,
                                     ReportCommand.class,
                                     FaultCommand.class,
-                                    Serials.TimeSerials.class,
+                                    Serials.TimeSerials.class, Serials.ReviseRules.class,
                                     SettleTransfer.class)
                                     .stream(),
                             Stream.concat(
@@ -112,7 +114,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                             ModeEvent.class,
                             ReportEvent.class,
                             FaultEvent.class,
-                            Serials.SerialsTimed.class,
+                            Serials.SerialsTimed.class, Serials.RulesRevised.class,
                             TransferSettled.class)
                             .stream(),
                     Stream.concat(
@@ -150,8 +152,10 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
         return incarnation.getAsInt() != 0;
     }
 
-    @Override
-    public String name() {
+    /** See {@link PaymentTotals#of}. */
+public Map<String, Long> totals(Payments committed, Deadlines deadlines) { return PaymentTotals.of(committed, deadlines); }
+
+@Override public String name() {
         return "payment";
     }
 
@@ -167,7 +171,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
 
     @Override
     public AccessRules access() {
-        return AccessRules.of("payments");
+        return AccessRules.of("payments").needing("wallet", "to_account");
     }
 
     @Override
@@ -234,7 +238,8 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                 .forEach(one -> due.add(
                         new PostingCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
-        due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
+        committed.sellersByPayout.due(0, deadlines, DUE_MAX).forEach(one -> due.add(new PayoutCommand.RunSchedule(one.id(), settings.psp())));
+due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, settings, deadlines).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));
         due.addAll(committed.archive().due(deadlines));

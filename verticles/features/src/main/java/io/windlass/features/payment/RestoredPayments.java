@@ -1,18 +1,21 @@
 package io.windlass.features.payment;
 
+import io.windlass.features.payment.state.Serials;
+import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
-/** The part of the payments' feature that keeps new ids apart from those that a restore has lost. */
+/** The part of the payments' feature that logs the turning points of {@link Serials}. */
 interface RestoredPayments extends ArchivingFeature<Payments> {
     boolean isRestored();
 
     @Override
     default Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
         Outcome<Payments> outcome = ArchivingFeature.super.decide(command, decided, moment);
-        return isRestored() ? decided.serials.afterRestore(outcome) : outcome;
+        if (command instanceof PaymentCommand && !(command instanceof Serials.TimeSerials)) { outcome = decided.serials.revising(outcome); }
+return isRestored() ? decided.serials.afterRestore(outcome) : outcome;
     }
 }

@@ -40,8 +40,10 @@ public final class PartialIndex<R> implements RecordFollower<R> {
                 .takeWhile(row -> last.isEmpty() || nameOf.apply(row).compareTo(last.get()) <= 0);
     }
 
-    @Override
-    public void leaves(int row, R record) {
+    /** The rows of all tenants. */
+public Stream<R> all() { return index.all(); }
+
+@Override public void leaves(int row, R record) {
         if (condition.test(record)) {
             index.leaves(row, NO_WORDS, 0);
         }

@@ -62,8 +62,10 @@ public final class NameIndex<R> implements RowFollower {
                 .map(entry -> reader.apply(entry.row).orElseThrow());
     }
 
-    @Override
-    public void leaves(int row, long[] words, int at) {
+    /** The rows of all tenants, in no order, read on demand. */
+public Stream<R> all() { return present.stream().mapToObj(reader).flatMap(Optional::stream); }
+
+@Override public void leaves(int row, long[] words, int at) {
         present.clear(row);
         changed.set(row);
     }

@@ -1,5 +1,9 @@
 package io.windlass.features.payment.api;
 
+import io.windlass.features.payment.queries.ListPayments;
+import io.windlass.kernel.record.Since;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
@@ -52,10 +56,15 @@ public record ListStuck(
             @Property("Transfers that the wallet has refused.")
             List<StuckTransfer> transfers,
 
-            @Pages.Next Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor,
+@Since(4) @Property("Payments with money that is owed or unassigned.") List<ListPayments.ListedPayment> debts,
+@Since(4) @Property("Sellers whose scheduled payout is refused.") List<StuckSchedule> schedules)
             implements RecordDocument {}
 
-    /** A payment that may have been charged. */
+    /** A schedule whose last run was refused. */
+public record StuckSchedule(Seller.Id id, @Property(value = "The code of the refusal.", example = "seller-has-no-account") String lastResult) {}
+
+/** A payment that may have been charged. */
     public record StuckPayment(
             @Property(value = "The payment.", example = "p-1")
             String paymentId,
@@ -166,15 +175,17 @@ public record ListStuck(
                 .toList();
         List<StuckPayout> payouts = rows.payouts
                 .between(tenant, cursor, last)
-                .filter(one -> one.isStuck(committed) || one.dueNanos() <= now.timeNanos() - PAYOUT_NANOS)
+                .filter(one -> isStuck(committed, one, Deadlines.at(now.timeNanos())))
                 .map(one -> StuckPayout.of(one.shown(committed)))
                 .toList();
         List<StuckTransfer> transfers = rows.postings
                 .between(tenant, cursor, last)
                 .map(StuckTransfer::of)
                 .toList();
-        return new Finding.Found<>(
-                Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last)));
+        List<ListPayments.ListedPayment> debts = rows.debts.between(tenant, cursor, last).map(one -> ListPayments.ListedPayment.of(committed, committed.payment(one.id()))).toList();
+List<StuckSchedule> schedules = rows.schedules.between(tenant, cursor, last).map(one -> new StuckSchedule(one.id(), one.schedule().orElseThrow().refusal().orElseThrow())).toList();
+return new Finding.Found<>(
+                Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last, debts, schedules)));
     }
 
     private List<StuckRefund> refunds(Payments committed, Optional<String> last) {
@@ -195,7 +206,7 @@ public record ListStuck(
     }
 
     /** The payment of a session, unless it is a debit within its usual time. */
-    private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
+    static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
         Payment payment = committed.payment(session.id());
         boolean isUsual = payment.status() == Payment.Status.PROCESSING
                 && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
@@ -204,6 +215,8 @@ public record ListStuck(
 
     private static boolean isOwed(Payments committed, Refund refund) {
         Payment payment = committed.payment(refund.payment());
-        return committed.books.standing(payment).unallocated() > 0;
+        return committed.books.standing(payment).surplus() > 0;
     }
+
+static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) { return payout.isStuck(committed) || deadlines.delayedBy(PAYOUT_NANOS).isDue(payout.dueNanos()); }
 }

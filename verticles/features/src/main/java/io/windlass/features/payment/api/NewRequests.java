@@ -103,7 +103,7 @@ final class NewRequests {
                     value = "The URL for a buyer who goes back without paying.",
                     example = "https://shop.example/cart",
                     max = PaymentSettings.URL_CHARS_MAX,
-                    pattern = PaymentSettings.URL_PATTERN)
+                    pattern = PaymentSettings.RETURN_PATTERN)
             Optional<String> cancelUrl) {
         ShopCommand command(PaymentSettings.Ticket ticket) {
             ShopCommand.OpenPayment opening = new ShopCommand.OpenPayment(

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.api;
 
+import io.windlass.features.payment.refunds.RefundCommand;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
@@ -63,8 +64,8 @@ public final class PaymentEndpoints {
             get(705, PAYMENT, READ, "Shows a payment").asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
             post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
                     .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
-            post(707, PAYMENT + "/refunds", WRITE, "Refunds an order, or a part of it")
-                    .submits(RefundOrder.class, Refund.Shown.class, Success.DONE, Success.CREATED),
+            post(736, PAYMENT + "/assign", OPERATE, "Assigns a refund or dispute at the provider to an order").submits(RefundCommand.AssignClaim.class, Payment.Shown.class),
+CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of a seller's payouts").submits(SellerCommand.SchedulePayouts.class, Seller.Shown.class)),
             get(708, PAYMENTS + "/stuck", READ, "Lists the stuck payments, refunds, payouts and transfers")
                     .asks(ListStuck.class, ListStuck.Stuck.class),
             post(709, PAYMENT + "/retry", OPERATE, "Retries the status look-up at the payment provider")
@@ -116,8 +117,8 @@ public final class PaymentEndpoints {
                         CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
                         NewRequests.openPayment(PAYMENTS, settings)),
                 RECORDS.stream());
-        return Stream.of(
-                        asked.map(PaymentEndpoints::home),
+        Endpoint<Payments> refund = NewRefund.endpoint(PAYMENT + "/refunds");
+return Stream.of( asked.map(PaymentEndpoints::home), Stream.of(with(refund, refund.verb())),
                         SANDBOX.stream()
                                 .map(one -> settings.psp() == Psp.SANDBOX ? home(one) : with(one, PaymentPages.off())),
                         ListEndpoints.ALL.stream(),

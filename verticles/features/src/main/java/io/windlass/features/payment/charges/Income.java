@@ -1,5 +1,7 @@
 package io.windlass.features.payment.charges;
 
+import java.util.Optional;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.settlement.SettlementItem;
@@ -77,11 +79,13 @@ public record Income(Payments state, Payment payment, Moment moment) {
 
     /** Makes the seller's share of an order payable. */
     public void deliver(Order order) {
-        Order after = order.delivered(state.seller(payment, order).fee());
+        Seller seller = state.seller(payment, order);
+Order after = order.delivered(payment.hasRates() ? order.rate() : seller.fee());
         long left = order.left();
         long fee = after.fee();
         Accounts accounts = accounts();
         state.payments.put(payment.with(after));
+seller.schedule().ifPresent(one -> state.sellers.put(seller.with(Optional.of(one.delivered(left - fee, moment.timeNanos())))));
         state.books.credit(accounts, order.sellerId(), -left, left - fee, 0);
         String pending = Ledger.PENDING + order.sellerId();
         entry(accounts, Purpose.of("delivery", payment), order)

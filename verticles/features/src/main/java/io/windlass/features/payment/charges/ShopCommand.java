@@ -97,7 +97,7 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         private Outcome<Payments> checkRisk(Payments state, Moment moment, Optional<Seller> added) {
             Denomination money = added.map(Seller::money).orElseGet(() -> money(state));
-            Optional<String> rule = state.risks.brokenRule(made(money, moment));
+            Optional<String> rule = state.risks.brokenRule(made(state, money, false, moment));
             return rule.isEmpty()
                     ? opened(state)
                     : Outcome.answered(
@@ -152,10 +152,10 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         /** The payment, whose amounts have been checked. */
         Payment made(Payments state, Moment moment) {
-            return made(money(state), moment);
+            return made(state, money(state), state.serials.isRevised(), moment);
         }
 
-        private Payment made(Denomination money, Moment moment) {
+        private Payment made(Payments state, Denomination money, boolean hasRates, Moment moment) {
             long now = moment.timeNanos();
             long end = now + PAGE_NANOS;
             return new Payment(
@@ -164,17 +164,14 @@ public sealed interface ShopCommand extends PaymentCommand {
                     money,
                     Status.REQUIRES_ACTION,
                     new Payment.Checkout(token, secret, now, end, false, 0),
-                    orders.stream().map(order -> order.in(money)).toList(),
+                    orders.stream().map(order -> order.in(money, hasRates ? seller(state, order).fee() : 0)).toList(),
                     List.of(),
-                    new Retry(0, now, isStripe ? Retry.NEVER : end));
+                    new Retry(0, now, isStripe ? Retry.NEVER : end), hasRates);
         }
 
-        private Denomination money(Payments state) {
-            return state.sellers
-                    .find(new Seller.Id(id.tenant(), orders.get(0).sellerId()))
-                    .orElseThrow()
-                    .money();
-        }
+        private Denomination money(Payments state) { return seller(state, orders.get(0)).money(); }
+
+private Seller seller(Payments state, Order.Wanted order) { return state.sellers.find(new Seller.Id(id.tenant(), order.sellerId())).orElseThrow(); }
     }
 
     /** Opens a payment that has descriptions, metadata or a cancel address. */

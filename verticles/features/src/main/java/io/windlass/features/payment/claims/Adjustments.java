@@ -23,9 +23,7 @@ public record Adjustments(Payments state, Moment moment) {
 
     /** The corrections that are booked for an entry. */
     public static long total(Payments state, SettlementItem.Id entry, Denomination money) {
-        return state.reconciliations.adjustments.count() == 0
-                ? 0
-                : state.reconciliations
+        return  state.reconciliations
                         .adjustments
                         .find(new Correction.Id(entry.tenant(), entry.name(), money.code()))
                         .map(Adjustment::total)

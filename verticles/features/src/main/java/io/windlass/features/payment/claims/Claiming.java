@@ -1,5 +1,7 @@
 package io.windlass.features.payment.claims;
 
+import java.util.Map;
+import java.util.TreeMap;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.state.Books;
 import io.windlass.features.payment.state.Claims;
@@ -25,23 +27,47 @@ import java.util.List;
 public record Claiming(Payments state, Payment.Id id, Moment moment) {
     /** Adds to the claims on the payment, and takes them from its orders as far as those reach. */
     public void add(Claims more, Purpose purpose) {
-        Payment payment = payment();
-        PaymentStanding before = state.books.standing(payment);
-        Claims wanted = before.claims().plus(more);
-        List<Claims> borne = Allocation.of(payment, before, wanted);
-        List<PaymentStanding.Share> shares = new ArrayList<>();
+PaymentStanding before = standing();
+Allocation allocation = new Allocation(payment(), before, more);
+if (state.serials.isRevised()) { allocation.attribute(); } else { allocation.prorate(); }
+book(before, allocation, purpose);
+}
+
+/** Sets the share of an order in one kind of claim. */
+public void assign(int order, Claims.Kind kind, long amount, Purpose purpose) {
+Allocation allocation = new Allocation(payment(), standing(), Claims.NONE);
+allocation.set(order, kind.index(), amount);
+book(standing(), allocation, purpose);
+}
+
+private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
+Payment payment = payment();
+Claims wanted = allocation.wanted;
+List<Claims> borne = allocation.shares();
+long unassigned = state.serials.isRevised() ? allocation.unassigned() : 0;
+hold(before, unassigned);
+List<PaymentStanding.Share> shares = new ArrayList<>();
         for (int i = 0; i < borne.size(); i++) {
             bear(i, before, borne.get(i), purpose);
             shares.add(new PaymentStanding.Share(borne.get(i), before.share(i).failedRefunds()));
         }
-        put(before, before.with(wanted, List.copyOf(shares)), purpose);
+        put(before, before.with(wanted, List.copyOf(shares)).with(before.debts().with(0, unassigned)), purpose);
         PaymentOutcome.News news = news(wanted);
         if (news != news(before.claims()) && payment.isPaid()) {
             state.tellLater(id, news, 0, /* refundId= */ "", moment);
         }
     }
 
-    private static PaymentOutcome.News news(Claims claims) {
+    /** Keeps from the payouts of each seller as much as its orders may have to bear. */
+private void hold(PaymentStanding before, long unassigned) {
+Map<String, Long> sold = new TreeMap<>();
+payment().orders().forEach(order -> sold.merge(order.sellerId(), order.amount(), Long::sum));
+sold.forEach((seller, amount) -> {
+long more = Math.min(amount, unassigned) - Math.min(amount, before.debts().unassigned());
+if (more != 0) { state.books.balances.put(state.books.balance(new Seller.Id(id.tenant(), seller), before.psp()).plusHeld(more, moment)); }
+}); }
+
+private static PaymentOutcome.News news(Claims claims) {
         if (claims.lost() > 0) {
             return PaymentOutcome.News.CHARGED_BACK;
         }
@@ -62,11 +88,13 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
                 share.disputed() - old.disputed(), more > 0 ? moment.sequence() : balance.claimedSequence()));
     }
 
-    /** Gives the amount of a failed refund back to its order, or to the claims that wait for it. */
+    /** Makes a failed refund a debt to the buyer. Before the revised rules, it went back to its order. */
     public void restore(Refund refund, Purpose purpose) {
         Payment payment = payment();
         Order order = payment.order(refund.orderId()).orElseThrow();
-        withdraw(order, -refund.amount(), purpose);
+        if (state.serials.isRevised()) {
+put(standing(), standing().with(standing().debts().plusFailed(payment.orders().indexOf(order), refund.amount())), purpose);
+} else { withdraw(order, -refund.amount(), purpose); }
         PaymentStanding before = state.books.standing(payment);
         List<PaymentStanding.Share> shares = new ArrayList<>();
         for (int i = 0; i < payment.orders().size(); i++) {
@@ -78,9 +106,24 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         add(Claims.NONE, purpose);
     }
 
-    /** Changes the amount of a late charge that is still owed to its buyer. */
+    /** Takes a refund from the debt to the buyer, and the rest from the order. */
+public void refund(Order order, long amount, Purpose purpose) {
+PaymentStanding before = standing();
+int index = payment().orders().indexOf(order);
+long owed = Math.min(amount, before.owed(index));
+if (owed > 0) {
+long own = Math.min(owed, before.debts().failedOf(index));
+put(before, before.plus(own - owed, 0).with(before.debts().plusFailed(index, -own)), purpose.with(order));
+}
+withdraw(order, amount - owed, purpose);
+}
+
+/** Changes the sum of the refunds to accounts of the wallet. */
+public void credit(long more) { state.books.payments.put(standing().with(standing().debts().plusCredited(more))); }
+
+/** Changes the failed refunds that name no order. */
     public void owe(long more, Purpose purpose) {
-        PaymentStanding before = state.books.standing(payment());
+        PaymentStanding before = standing();
         put(before, before.plus(more, 0), purpose);
     }
 
@@ -110,7 +153,7 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
 
     /** Notes the failed charge that Stripe is asked about; empty once it has answered. */
     public void doubt(String charge) {
-        PaymentStanding standing = state.books.standing(payment());
+        PaymentStanding standing = standing();
         if (!standing.failure().isFailed()) {
             state.books.payments.put(standing.with(new PaymentStanding.Failure(false, 0, charge)));
         }
@@ -124,7 +167,10 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
                 new Payment.Attempt(moment.timeNanos(), Payment.Attempt.shortened(result), Retry.NEVER)));
     }
 
-    private void put(PaymentStanding before, PaymentStanding after, Purpose purpose) {
+    private void put(PaymentStanding before, PaymentStanding changed, Purpose purpose) {
+long unassigned = changed.debts().unassigned();
+long owed = Math.max(0, Math.min(changed.failedRefunds(), changed.surplus() + unassigned));
+PaymentStanding after = changed.with(changed.debts().with(state.serials.isRevised() ? owed : 0, unassigned));
         state.books.payments.put(after);
         Denomination money = payment().money();
         state.ledger
@@ -132,85 +178,14 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
                 .move(
                         Ledger.PROVIDER + money.code(),
                         Ledger.UNALLOCATED + money.code(),
-                        after.unallocated() - before.unallocated());
+                        after.unallocated() - before.unallocated()).move(Ledger.PROVIDER + money.code(), Ledger.OWED + money.code(), after.debts().owed() - before.debts().owed());
     }
 
     private Payment payment() {
         return state.payment(id);
     }
 
-    /**
-     * Divides the claims on a payment among its orders, in proportion to what each has left. Shares
-     * stay where they are until their claim changes, and no order bears more than it has.
-     */
-    private static final class Allocation {
-        private final Payment payment;
-        private final long[] left;
-
-        /** By order, then by kind. */
-        private final long[][] shares;
-
-        private Allocation(Payment payment, PaymentStanding standing) {
-            this.payment = payment;
-            this.left = payment.orders().stream().mapToLong(Order::left).toArray();
-            this.shares = new long[left.length][];
-            Arrays.setAll(shares, order -> standing.share(order).claims().kinds());
-        }
-
-        /** The share of each order in the claims {@code wanted}. */
-        static List<Claims> of(Payment payment, PaymentStanding standing, Claims wanted) {
-            Allocation allocation = new Allocation(payment, standing);
-            long[] kinds = wanted.kinds();
-            for (int kind = 0; kind < Claims.KINDS; kind++) {
-                allocation.release(kind, allocation.borne(kind) - kinds[kind]);
-            }
-            for (int kind = 0; kind < Claims.KINDS; kind++) {
-                long more = Math.min(kinds[kind] - allocation.borne(kind), sum(allocation.left));
-                allocation.spread(kind, more, allocation.left.clone(), 1);
-            }
-            return Arrays.stream(allocation.shares).map(Claims::of).toList();
-        }
-
-        private long borne(int kind) {
-            return Arrays.stream(shares).mapToLong(share -> share[kind]).sum();
-        }
-
-        /** Gives back what was taken. More than that is a surplus, which only paid orders get. */
-        private void release(int kind, long amount) {
-            long[] taken = Arrays.stream(shares)
-                    .mapToLong(share -> Math.max(0, share[kind]))
-                    .toArray();
-            long back = Math.min(amount, sum(taken));
-            spread(kind, back, taken, -1);
-            if (payment.isPaid()) {
-                spread(
-                        kind,
-                        amount - back,
-                        payment.orders().stream().mapToLong(Order::amount).toArray(),
-                        -1);
-            }
-        }
-
-        /** The last order with a weight gets the remainder of the rounding. */
-        private void spread(int kind, long amount, long[] weights, int sign) {
-            long rest = amount;
-            long weight = sum(weights);
-            for (int order = 0; order < left.length && rest > 0; order++) {
-                long part = BigInteger.valueOf(rest)
-                        .multiply(BigInteger.valueOf(weights[order]))
-                        .divide(BigInteger.valueOf(weight))
-                        .longValueExact();
-                shares[order][kind] += sign * part;
-                left[order] -= sign * part;
-                rest -= part;
-                weight -= weights[order];
-            }
-        }
-
-        private static long sum(long[] amounts) {
-            return Arrays.stream(amounts).sum();
-        }
-    }
+    private PaymentStanding standing() { return state.books.standing(payment()); }
 
     /**
      * Moves money from an order to the provider, or back if {@code amount} is negative. After

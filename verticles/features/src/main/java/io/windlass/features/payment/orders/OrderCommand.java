@@ -90,7 +90,7 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
         private long given(Payments state) {
             return payment(state)
                     .filter(Payment::isPaid)
-                    .map(paid -> Math.min(amount, paid.orders().get(0).left()))
+                    .map(paid -> Math.min(amount, state.books.standing(paid).refundable(paid, 0)))
                     .orElse(0L);
         }
 

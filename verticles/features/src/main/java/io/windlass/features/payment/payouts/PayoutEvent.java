@@ -1,5 +1,7 @@
 package io.windlass.features.payment.payouts;
 
+import java.util.Optional;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -114,4 +116,11 @@ public sealed interface PayoutEvent extends PaymentEvent {
             return Answer.done(state.payouts.find(cause.id()).orElseThrow().shown(state));
         }
     }
+
+/** A schedule has run; the next events begin its payout, if it has one. */
+@Message(value = 0x07C6, format = 4)
+record ScheduleRan(PayoutCommand.RunSchedule cause, Optional<String> refusal) implements PayoutEvent {
+@Override public void evolve(Payments state, Moment moment) {
+Seller seller = state.sellers.find(cause.id()).orElseThrow();
+state.sellers.put(seller.with(seller.schedule().map(one -> one.ran(refusal, moment.timeNanos())))); } }
 }

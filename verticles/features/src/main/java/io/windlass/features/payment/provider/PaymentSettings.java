@@ -17,6 +17,7 @@ import java.util.function.Supplier;
  * @param nightly the UTC time at which the previous day is reconciled; empty for never
  * @param entropy the source of tokens and secrets
  * @param hasSandbox whether the sandbox is the provider if there is no Stripe account
+ * @param isPrompt whether the sandbox confirms a charge at once, without a webhook
  */
 public record PaymentSettings(
         Supplier<String> origin,
@@ -25,7 +26,7 @@ public record PaymentSettings(
         Stripe stripe,
         Optional<LocalTime> nightly,
         Entropy entropy,
-        boolean hasSandbox) {
+        boolean hasSandbox, boolean isPrompt) {
     /** Settings with the sandbox as the default. */
     public PaymentSettings(
             Supplier<String> origin,
@@ -34,15 +35,22 @@ public record PaymentSettings(
             Stripe stripe,
             Optional<LocalTime> nightly,
             Entropy entropy) {
-        this(origin, sandboxWebhooks, faults, stripe, nightly, entropy, true);
+        this(origin, sandboxWebhooks, faults, stripe, nightly, entropy, true, false);
     }
 
     /** The longest return URL. */
     public static final int URL_CHARS_MAX = 500;
 
-    /** The pattern of a return URL. */
-    public static final String URL_PATTERN =
-            "^https?://[A-Za-z0-9._\\[\\]:-]+" + "([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
+    private static final String AFTER_SCHEME = "://[A-Za-z0-9._\\[\\]:-]+([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
+
+/** The pattern of a web address. */
+public static final String URL_PATTERN = "^https?" + AFTER_SCHEME;
+
+/** The pattern of a return URL. It may open an app, but its scheme never ends as {@code javascript} does. */
+public static final String RETURN_PATTERN = "^[a-z][a-z0-9+.-]*([a-su-z0-9]|[a-oq-z0-9]t|[a-hj-z0-9]pt|[a-qs-z0-9]ipt)" + AFTER_SCHEME;
+
+/** Ends the secret of a checkout that was opened with {@link #isPrompt}. */
+public static final String PROMPT = "!";
 
     /** The path that the sandbox posts to. */
     public static final String WEBHOOKS = "/v1/psp/sandbox/webhooks";
@@ -102,7 +110,7 @@ public record PaymentSettings(
     /** Draws the credentials of a new checkout page. */
     public Ticket ticket(int tenant) {
         String token = tenant + "-" + word();
-        return new Ticket(token, psp().marked(word()), stripe.isUsed());
+        return new Ticket(token, psp().marked(word() + (isPrompt ? PROMPT : "")), stripe.isUsed());
     }
 
     /** The provider of the tenants that have no account of their own. */

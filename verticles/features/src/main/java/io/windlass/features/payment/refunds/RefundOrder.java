@@ -1,5 +1,6 @@
 package io.windlass.features.payment.refunds;
 
+import java.util.function.LongFunction;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
@@ -32,7 +33,10 @@ public record RefundOrder(
         String amount)
         implements PaymentCommand {
     @Override
-    public Outcome<Payments> decide(Payments state, Moment moment) {
+    public Outcome<Payments> decide(Payments state, Moment moment) { return decide(state, Optional.empty(), units -> Outcome.logged(new RefundEvent.OrderRefunded(this, units))); }
+
+/** {@code accepted} makes the outcome of a new refund from its minor units. */
+Outcome<Payments> decide(Payments state, Optional<String> toAccount, LongFunction<Outcome<Payments>> accepted) {
         Optional<Payment> payment = state.payments.find(new Payment.Id(id.tenant(), paymentId));
         if (payment.isEmpty()) {
             return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
@@ -46,30 +50,32 @@ public record RefundOrder(
         if (units instanceof Read.Bad<Long> bad) {
             return Outcome.answered(bad.why());
         }
-        Refund refund = new Refund(id, paymentId, orderId, ((Read.Good<Long>) units).value());
+        Refund refund = new Refund(id, paymentId, orderId, ((Read.Good<Long>) units).value(), toAccount);
         Optional<Refund> before = state.refunds.find(id);
         if (before.isPresent()) {
             Refund first = before.get();
-            return refund.equals(new Refund(id, first.paymentId(), first.orderIn(payment.get()), first.amount()))
+            return refund.equals(new Refund(id, first.paymentId(), first.orderIn(payment.get()), first.amount(), first.toAccount()))
                     ? repeated(state, refund)
                     : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
         }
         return refusal(state.books.standing(payment.get()), payment.get(), order.get(), refund.amount())
                 .map(Outcome::<Payments>refused)
-                .orElseGet(() -> Outcome.logged(new RefundEvent.OrderRefunded(this, refund.amount())));
+                .orElseGet(() -> accepted.apply(refund.amount()));
     }
 
     /** A payment that is not paid may still hold a late charge whose refund has failed. */
     private static Optional<PaymentRejection> refusal(
             PaymentStanding standing, Payment payment, Order order, long units) {
-        if (!payment.isPaid() && standing.unallocated() <= 0) {
+        int index = payment.orders().indexOf(order);
+long left = standing.refundable(payment, index);
+if (!payment.isPaid() && left <= 0) {
             return Optional.of(PaymentRejection.PAYMENT_NOT_PAID);
         }
-        long left = payment.isPaid() ? order.left() : standing.unallocated();
         if (units <= left) {
             return Optional.empty();
         }
-        long disputed = standing.share(payment.orders().indexOf(order)).claims().disputed();
+        if (standing.debts().unassigned() > 0 && units <= order.left() + standing.owed(index)) { return Optional.of(PaymentRejection.CLAIM_UNASSIGNED); }
+long disputed = standing.share(index).claims().disputed() + Math.min(standing.debts().failedOf(index), standing.claims().disputed() - standing.borne().disputed());
         return Optional.of(
                 units <= left + disputed ? PaymentRejection.PAYMENT_DISPUTED : PaymentRejection.REFUND_TOO_LARGE);
     }

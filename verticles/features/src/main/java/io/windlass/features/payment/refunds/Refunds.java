@@ -1,5 +1,6 @@
 package io.windlass.features.payment.refunds;
 
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.features.payment.claims.Adjustments;
 import io.windlass.features.payment.claims.Claiming;
 import io.windlass.features.payment.provider.StripeRequest;
@@ -63,15 +64,14 @@ public record Refunds(Payments state, Moment moment) {
         }
     }
 
-    private SettlementItem record(Refund refund) {
+    /** The entry of a refund to an account has no amount, since the provider never sees it. */
+private SettlementItem record(Refund refund) {
         state.refunds.put(refund);
         SettlementItem settled = SettlementItem.of(
                 refund.id().tenant(),
                 SettlementItem.Kind.REFUND,
                 refund.id().refundId(),
-                state.payment(refund.payment()).money(),
-                refund.amount(),
-                moment.timeNanos());
+                state.payment(refund.payment()).money(), refund.toAccount().isPresent() ? 0 : refund.amount(), moment.timeNanos());
         state.ours.put(settled);
         return settled;
     }
@@ -138,12 +138,11 @@ public record Refunds(Payments state, Moment moment) {
         }
     }
 
-    /** Books a refund that was made at the provider; one that has failed already is only listed. */
+    /** Books a refund that was made at the provider. Format 3 only listed one that had failed already. */
     private Refund adopt(Payment payment, ProviderReport report) {
         Refund refund =
                 new Refund(freeId(payment, report.providerId()), payment.id().paymentId(), "", report.amount());
-        new Adjustments(state, moment).release(record(refund));
-        if (report.refundStatus() == RefundStanding.Status.FAILED) {
+        new Adjustments(state, moment).release(record(refund)); if (report.refundStatus() == RefundStanding.Status.FAILED && !state.serials.isRevised()) {
             state.books.refunds.put(new RefundStanding(
                     refund.id(),
                     RefundStanding.Origin.PROVIDER,
@@ -167,7 +166,7 @@ public record Refunds(Payments state, Moment moment) {
 
     /** Format 2 announces a refund when it is requested, so its success is no news. */
     private void succeed(Refund refund, boolean isNews) {
-        stopAsking(refund);
+        state.refunding.removeIfPresent(refund.id());
         state.books
                 .refunds
                 .find(refund.id())
@@ -179,32 +178,27 @@ public record Refunds(Payments state, Moment moment) {
     }
 
     /**
-     * Undoes the booking of a refund.
+     * Fails a refund, whose amount the buyer is then owed.
      *
      * @param atNanos see {@code RefundStanding.failedAtNanos}
      */
     public void fail(Refund refund, String reason, long atNanos) {
         RefundStanding before = state.books.standing(refund);
-        stopAsking(refund);
+        state.refunding.removeIfPresent(refund.id());
         state.books.refunds.put(new RefundStanding(
                 refund.id(), before.origin(), RefundStanding.Status.FAILED, before.providerId(), reason, atNanos));
         Claiming claiming = new Claiming(state, refund.payment(), moment);
         Purpose purpose = refund.purpose("failed refund");
-        switch (before.origin()) {
-            case REQUEST -> claiming.restore(refund, purpose);
-            case LATE_CHARGE -> claiming.owe(refund.amount(), purpose);
-            case PROVIDER -> claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose);
-        }
+        refund.toAccount().ifPresent(any -> claiming.credit(-refund.amount()));
+if (before.origin() == RefundStanding.Origin.REQUEST) { claiming.restore(refund, purpose);
+} else if (before.origin() == RefundStanding.Origin.LATE_CHARGE || state.serials.isRevised()) { claiming.owe(refund.amount(), purpose);
+} else { claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose); }
         claiming.note("refund " + refund.id().refundId() + " failed: " + reason);
         state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_FAILED, moment);
         tell(refund, PaymentOutcome.News.REFUND_FAILED);
     }
 
-    private void stopAsking(Refund refund) {
-        if (state.refunding.contains(refund.id())) {
-            state.refunding.remove(refund.id());
-        }
-    }
+    
 
     /** A late charge belongs to an attempt that its orderer has given up. */
     private void tell(Refund refund, PaymentOutcome.News news) {
@@ -214,16 +208,26 @@ public record Refunds(Payments state, Moment moment) {
     }
 
     /** Refunds a part of an order, or of a late charge whose refund has failed. */
-    public void begin(Refund refund) {
+    public void begin(Refund refund) { request(refund, withdraw(refund)); }
+
+/** The same into an account of the wallet. Called by events of format 4 only. */
+public void beginTo(Refund refund, TransferOrder.Party account) {
+Payment payment = state.payment(refund.payment());
+state.books.refunds.put(RefundStanding.of(refund.id(), withdraw(refund), RefundStanding.Status.PENDING));
+record(refund.to(Optional.of(account.accountId())));
+new Claiming(state, payment.id(), moment).credit(refund.amount());
+state.ledger.entry(state.books.standing(payment).accounts(), payment.money(), refund.purpose("refund"), moment).credit(refund, account);
+tell(refund, PaymentOutcome.News.REFUND_PENDING);
+}
+
+private RefundStanding.Origin withdraw(Refund refund) {
         Payment payment = state.payment(refund.payment());
         Claiming claiming = new Claiming(state, payment.id(), moment);
         if (payment.isPaid()) {
-            claiming.withdraw(payment.order(refund.orderId()).orElseThrow(), refund.amount(), refund.purpose("refund"));
-            request(refund, RefundStanding.Origin.REQUEST);
-        } else {
+            claiming.refund(payment.order(refund.orderId()).orElseThrow(), refund.amount(), refund.purpose("refund"));
+            return RefundStanding.Origin.REQUEST; }
             claiming.owe(-refund.amount(), refund.purpose("refund"));
-            request(refund, RefundStanding.Origin.LATE_CHARGE);
-        }
+            return RefundStanding.Origin.LATE_CHARGE;
     }
 
     /** Returns {@code wanted}, with a suffix if a client has used that refund id. */

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
@@ -58,7 +59,7 @@ public sealed interface FaultCommand extends PaymentCommand {
             if (payment.isEmpty()) {
                 return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
             }
-            if (state.sessions.contains(id) || state.stripe.accounts.contains(id.tenant())) {
+            if (state.sessions.contains(id) || state.stripe.psp(id.tenant(), Psp.SANDBOX) != Psp.SANDBOX) {
                 return Outcome.refused(PaymentRejection.SANDBOX_OFF);
             }
             Simulation simulation = new Simulation(state, payment.get(), this, moment);

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.sandbox;
 
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.base.wire.Hmac;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
@@ -42,7 +43,7 @@ public sealed interface ProviderCommand extends PaymentCommand {
             }
             Payment payment = found.get();
             if (!state.sessions.contains(payment.id())
-                    && state.stripe.accounts.contains(payment.id().tenant())) {
+                    && state.stripe.psp(payment.id().tenant(), Psp.SANDBOX) != Psp.SANDBOX) {
                 return Outcome.refused(PaymentRejection.SANDBOX_OFF);
             }
             if (payment.checkout().isCharged()) {

@@ -1,5 +1,8 @@
 package io.windlass.features.payment.sellers;
 
+import io.windlass.features.payment.state.PayoutSchedule;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
@@ -32,7 +35,7 @@ public sealed interface SellerCommand extends PaymentCommand {
 
         /** The row of a new seller. */
         public Seller seller() {
-            return new Seller(id, name, money, fee, 0, 0, 0);
+            return new Seller(id, name, money, fee, 0, 0, 0, Optional.empty());
         }
 
         @Override
@@ -91,4 +94,21 @@ public sealed interface SellerCommand extends PaymentCommand {
                     : Outcome.logged(new SellerEvent.SellerClosed(this));
         }
     }
+
+/** Replaces the schedule of a seller's payouts. */
+@Message(value = 0x0742, format = 4)
+record SchedulePayouts(Seller.Id id, PayoutSchedule.Timing timing) implements SellerCommand, Edit<Payments> {
+@Override public Optional<Document> edited(Payments state) { return Seller.find(state, id); }
+
+@Override public Outcome<Payments> decide(Payments state, Moment moment) {
+int anchorMax = timing.interval().anchorMax;
+if (timing.anchor() > anchorMax) { return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "anchor", "anchor must be at most " + anchorMax + " for this interval")); }
+if (wanted().isEmpty() && timing.delayDays() > 0) { return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "delay_days", "manual payouts take no delay_days")); }
+Optional<Seller> seller = state.sellers.find(id);
+if (seller.isEmpty()) { return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND); }
+return seller.get().schedule().map(PayoutSchedule::timing).equals(wanted()) ? PaymentCommand.done(seller.get().shown(state)) : Outcome.logged(new SellerEvent.PayoutsScheduled(this));
+}
+
+Optional<PayoutSchedule.Timing> wanted() { return Optional.of(timing).filter(one -> one.interval() != PayoutSchedule.Interval.MANUAL); }
+}
 }

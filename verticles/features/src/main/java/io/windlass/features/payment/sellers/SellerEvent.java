@@ -1,5 +1,8 @@
 package io.windlass.features.payment.sellers;
 
+import io.windlass.features.payment.state.PayoutSchedule;
+import java.util.List;
+import java.util.Optional;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
@@ -37,13 +40,13 @@ public sealed interface SellerEvent extends PaymentEvent {
                 state.sellers.put(seller);
             } else {
                 Seller before = state.sellers.find(cause.id()).orElseThrow();
-                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut()));
+                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut()).with(before.schedule()));
             }
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            Seller.Shown shown = cause.seller().shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
+            Seller.Shown shown = cause.seller().with(state.sellers.find(cause.id()).flatMap(Seller::schedule)).shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
             return isNew ? Answer.created(shown) : Answer.done(shown);
         }
     }
@@ -68,4 +71,14 @@ public sealed interface SellerEvent extends PaymentEvent {
                     .shown(StripeTransfer.destination(state, cause.id()), cause.isClosed()));
         }
     }
+
+/** A seller has another schedule. Earlier deliveries keep their delay. */
+@Message(value = 0x07C3, format = 4)
+record PayoutsScheduled(SellerCommand.SchedulePayouts cause) implements SellerEvent {
+@Override public void evolve(Payments state, Moment moment) {
+Seller seller = state.sellers.find(cause.id()).orElseThrow();
+List<PayoutSchedule.Delayed> delayed = seller.schedule().map(PayoutSchedule::delayed).orElse(List.of());
+state.sellers.put(seller.with(cause.wanted().map(timing -> new PayoutSchedule(timing, timing.after(moment.timeNanos()), delayed, Optional.empty())))); }
+
+@Override public Answer answer(Payments state, Moment moment) { return Answer.done(Seller.find(state, cause.id()).orElseThrow()); } }
 }

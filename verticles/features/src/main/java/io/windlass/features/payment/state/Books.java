@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
@@ -156,7 +157,7 @@ public final class Books {
 
     public ModeBalance balance(Seller.Id seller, Psp psp) {
         ModeBalance.Id id = new ModeBalance.Id(seller, psp);
-        return balances.find(id).orElse(new ModeBalance(id, 0, 0, 0, 0, 0));
+        return balances.find(id).orElse(new ModeBalance(id, 0, 0, 0, 0, 0, 0));
     }
 
     /** A seller with only its money at one provider. */
@@ -168,7 +169,10 @@ public final class Books {
         return plain.plus(apart.pending(), apart.payable(), apart.paidOut());
     }
 
-    /** Changes the balances of a seller. Called by events only. */
+    /** The payable money of a seller that no unassigned claim holds. */
+public long free(Seller seller, Psp psp) { return at(seller, psp).payable() - balance(seller.id(), psp).held(); }
+
+/** Changes the balances of a seller. Called by events only. */
     public void credit(Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
         Seller.Id id = new Seller.Id(accounts.tenant(), sellerId);
         if (accounts.isApart()) {
@@ -197,8 +201,9 @@ public final class Books {
      * @param pending in the accounts that are apart, as are {@code payable} and {@code paidOut}
      * @param disputed the sum of open disputes, in either set of accounts
      * @param claimedSequence the last event in which the provider took money from the seller
-     */
-    public record ModeBalance(Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence) {
+ * @param held the unassigned claims that the seller may have to bear
+ */
+    public record ModeBalance(Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence, @Since(4) long held) {
         static final RecordTable<Id, ModeBalance> ROWS =
                 RecordTable.of("seller-mode-balances", Id.class, ModeBalance.class);
 
@@ -207,11 +212,12 @@ public final class Books {
 
         ModeBalance plus(long morePending, long morePayable, long morePaidOut) {
             return new ModeBalance(
-                    id, pending + morePending, payable + morePayable, paidOut + morePaidOut, disputed, claimedSequence);
+                    id, pending + morePending, payable + morePayable, paidOut + morePaidOut, disputed, claimedSequence, held);
         }
 
         public ModeBalance claimed(long moreDisputed, long sequence) {
-            return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence);
-        }
+            return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence, held); }
+
+public ModeBalance plusHeld(long more, Moment moment) { return new ModeBalance(id, pending, payable, paidOut, disputed, more > 0 ? moment.sequence() : claimedSequence, held + more); }
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.StoredCode;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
 
@@ -15,7 +16,21 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
     public static final Claims NONE = new Claims(0, 0, 0, 0);
     public static final int KINDS = 4;
 
-    /** Claims as clients see them. */
+    /** The kinds of claim, in the order of {@link #kinds}. */
+public enum Kind implements StoredCode {
+/** Refunds at the provider. */
+@Code(1) REFUNDED,
+/** Open disputes. */
+@Code(2) DISPUTED,
+/** Lost disputes. */
+@Code(3) CHARGED_BACK,
+/** Corrections that have lowered the payment. */
+@Code(4) CORRECTION;
+
+public int index() { return code() - 1; }
+}
+
+/** Claims as clients see them. */
     public record Shown(
             @Property(value = "The amount in open disputes.", example = "0.00")
             String disputed,

@@ -135,7 +135,7 @@ public record Dispute(
      * A copy with the next look-up. A loss moves no money, so no balance transaction reports it.
      */
     public Dispute polled(Payments state, Moment moment) {
-        boolean isAwaited = (status == Status.INQUIRY || status == Status.OPEN) && state.sessions.contains(payment());
+        boolean isAwaited = isUndecided() && state.sessions.contains(payment());
         Retry next = isAwaited
                 ? new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos() + POLL_NANOS)
                 : retry.done();
@@ -145,4 +145,6 @@ public record Dispute(
     public Dispute plusFee(long more) {
         return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry);
     }
+
+boolean isUndecided() { return status == Status.INQUIRY || status == Status.OPEN; }
 }

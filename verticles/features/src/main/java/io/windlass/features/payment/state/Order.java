@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.Since;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.field.Read;
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param refunded the part of the amount that refunds and {@link Claims} have taken
  * @param fee the fee taken at delivery, less its refunded part
- * @param rate the seller's fee rate at delivery, in hundredths of a percent
+ * @param rate the seller's fee rate at the sale, in hundredths of a percent
  */
 public record Order(
         String orderId, String sellerId, long amount, long refunded, boolean isDelivered, long fee, int rate) {
@@ -48,9 +49,9 @@ public record Order(
             @Property(value = "The currency of the seller.", example = "USD")
             String currency) {
         /** The row of this order, whose amount has been checked. */
-        public Order in(Denomination money) {
+        public Order in(Denomination money, int rate) {
             long units = ((Read.Good<Long>) money.units("amount", amount)).value();
-            return new Order(orderId, sellerId, units, 0, false, 0, 0);
+            return new Order(orderId, sellerId, units, 0, false, 0, rate);
         }
     }
 
@@ -74,7 +75,8 @@ public record Order(
             Claims.Shown claims,
 
             @Property(value = "The goods in words.", example = "A book", omitted = true)
-            Optional<String> description) {}
+            Optional<String> description,
+@Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true) Optional<String> owed) {}
 
     public long left() {
         return amount - refunded;

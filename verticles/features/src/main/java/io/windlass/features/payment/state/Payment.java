@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
@@ -17,6 +18,7 @@ import java.util.Optional;
  *
  * @param checkout where the buyer pays
  * @param retry the schedule of the next look-up at the provider
+ * @param hasRates whether its orders have the fee rates of their sale; older ones get them at delivery
  */
 public record Payment(
         Id id,
@@ -25,8 +27,7 @@ public record Payment(
         Status status,
         Checkout checkout,
         @Property(value = "", max = ORDERS_MAX) List<Order> orders,
-        @Property(value = "", max = ATTEMPTS_MAX) List<Attempt> attempts,
-        Retry retry) {
+        @Property(value = "", max = ATTEMPTS_MAX) List<Attempt> attempts, Retry retry, @Since(4) boolean hasRates) {
     /** The highest number of orders of a payment. */
     public static final int ORDERS_MAX = 50;
 
@@ -50,7 +51,7 @@ public record Payment(
                     value = "The URL that the buyer returns to.",
                     example = "https://shop.example/thanks",
                     max = PaymentSettings.URL_CHARS_MAX,
-                    pattern = PaymentSettings.URL_PATTERN)
+                    pattern = PaymentSettings.RETURN_PATTERN)
             String returnUrl) {}
 
     /**
@@ -222,11 +223,11 @@ public record Payment(
         List<Order> all = orders.stream()
                 .map(one -> one.orderId().equals(changed.orderId()) ? changed : one)
                 .toList();
-        return new Payment(id, buyer, money, status, checkout, all, attempts, retry);
+        return new Payment(id, buyer, money, status, checkout, all, attempts, retry, hasRates);
     }
 
     public Payment with(Checkout changed) {
-        return new Payment(id, buyer, money, status, changed, orders, attempts, retry);
+        return new Payment(id, buyer, money, status, changed, orders, attempts, retry, hasRates);
     }
 
     /** Adds an attempt and schedules the next look-up at the sandbox. */
@@ -243,6 +244,6 @@ public record Payment(
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(attempt);
         int first = Math.max(0, all.size() - ATTEMPTS_MAX);
-        return new Payment(id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next);
+        return new Payment(id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next, hasRates);
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.features.payment.state;
 
+import java.util.stream.IntStream;
+import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.kernel.record.Property;
@@ -12,7 +14,7 @@ import java.util.List;
  *
  * @param claims on the whole payment; they may exceed what its orders have left
  * @param shares of the orders, by index; empty while all are {@link Share#NONE}
- * @param unreturned the failed refunds of a charge that came after the payment's end
+ * @param unreturned the failed refunds that name no order: those of a late charge, and the provider's own
  * @param fee the provider's fees, if they are in the payment's currency
  */
 public record PaymentStanding(
@@ -22,7 +24,7 @@ public record PaymentStanding(
         @Property(value = "", max = Payment.ORDERS_MAX) List<Share> shares,
         long unreturned,
         long fee,
-        Failure failure) {
+        Failure failure, @Since(4) Debts debts) {
     public static final RecordTable<Payment.Id, PaymentStanding> ROWS =
             RecordTable.of("payment-standings", Payment.Id.class, PaymentStanding.class);
 
@@ -40,7 +42,7 @@ public record PaymentStanding(
     public record Failure(boolean isFailed, long atNanos, String doubtedCharge) {}
 
     public static PaymentStanding of(Payment.Id id, Accounts accounts) {
-        return new PaymentStanding(id, accounts, Claims.NONE, List.of(), 0, 0, new Failure(false, 0, ""));
+        return new PaymentStanding(id, accounts, Claims.NONE, List.of(), 0, 0, new Failure(false, 0, ""), Debts.NONE);
     }
 
     public Psp psp() {
@@ -52,15 +54,34 @@ public record PaymentStanding(
     }
 
     /** The money of the payment that belongs to no order; negative if the provider took more. */
-    public long unallocated() {
-        return unreturned
-                - claims.total()
-                + shares.stream().mapToLong(share -> share.claims.total()).sum();
-    }
+    public long surplus() { return failedRefunds() - claims.total() + borne().total(); }
+
+/** The part of the surplus that the buyer is not owed. */
+public long unallocated() { return surplus() - debts.owed(); }
+
+/** The failed refunds that were not made again. */
+public long failedRefunds() { return unreturned + debts.failed().stream().mapToLong(Long::longValue).sum(); }
+
+/** The claims that the orders bear. */
+public Claims borne() { return shares.stream().map(Share::claims).reduce(Claims.NONE, Claims::plus); }
+
+/** The amount that a refund of an order takes from the debt to the buyer, before it takes from the seller. */
+public long owed(int index) { return partOf(debts.owed(), index); }
+
+/** The largest refund of an order. Unassigned claims may turn out to be its own. */
+public long refundable(Payment payment, int index) {
+return payment.isPaid() ? owed(index) + Math.max(0, payment.orders().get(index).left() - debts.unassigned()) : surplus(); }
+
+/** The part of an order in an amount that is divided among those with failed refunds, from the first on. */
+private long partOf(long amount, int index) {
+long before = IntStream.range(0, index).mapToLong(this::failedOf).sum();
+return Math.max(0, Math.min(amount - before, failedOf(index))); }
+
+private long failedOf(int index) { return debts.failedOf(index) + Math.min(unreturned, share(index).claims.refunded()); }
 
     /** The amount that refunds have given back or are giving back. */
     public long refunded(Payment payment) {
-        return payment.refunded() - unallocated() - claims.total() + claims.refunded();
+        return payment.refunded() - surplus() - claims.total() + claims.refunded();
     }
 
     /** The same for the order at {@code index}. */
@@ -70,22 +91,24 @@ public record PaymentStanding(
         long before =
                 payment.orders().stream().limit(index).mapToLong(Order::amount).sum();
         long owed = Math.min(order.amount(), Math.max(0, unreturned - claims.refunded() - before));
-        return order.refunded() - borne.total() + borne.refunded() - owed;
+        return order.refunded() - borne.total() + borne.refunded() - owed - partOf(Math.max(debts.owed(), failedRefunds() - claims.refunded() + borne().refunded()), index);
     }
 
     public PaymentStanding in(Accounts other) {
-        return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure);
+        return new PaymentStanding(id, other, claims, shares, unreturned, fee, failure, debts);
     }
 
     public PaymentStanding with(Claims all, List<Share> borne) {
-        return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure);
+        return new PaymentStanding(id, accounts, all, borne, unreturned, fee, failure, debts);
     }
 
     public PaymentStanding plus(long moreUnreturned, long moreFee) {
-        return new PaymentStanding(id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure);
+        return new PaymentStanding(id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure, debts);
     }
 
     public PaymentStanding with(Failure other) {
-        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other);
+        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other, debts);
     }
+
+public PaymentStanding with(Debts other) { return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, failure, other); }
 }

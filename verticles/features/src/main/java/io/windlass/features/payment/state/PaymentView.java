@@ -1,5 +1,7 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.kernel.record.Since;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Labels;
@@ -28,9 +30,11 @@ public final class PaymentView {
                     example = "{\"cart\":\"c-1\"}",
                     type = Labels.LabelsType.class,
                     omitted = true)
-            Optional<Labels> metadata) {
+            Optional<Labels> metadata,
+@Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true) Optional<String> owed,
+@Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00", omitted = true) Optional<String> unassigned) {
         More withoutMetadata() {
-            return new More(psp, claims, providerFee, description, Optional.empty());
+            return new More(psp, claims, providerFee, description, Optional.empty(), owed, unassigned);
         }
     }
 
@@ -60,7 +64,7 @@ public final class PaymentView {
                 standing.claims().shown(payment.money()),
                 payment.money().format(standing.fee()),
                 details.describe(),
-                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)));
+                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)), unlessZero(payment.money(), standing.debts().owed()), unlessZero(payment.money(), standing.debts().unassigned()));
     }
 
     /** The order at {@code index} as clients see it. */
@@ -75,7 +79,7 @@ public final class PaymentView {
                 payment.money().format(standing.refunded(payment, index)),
                 payment.money().format(share.failedRefunds()),
                 share.claims().shown(payment.money()),
-                details.describe(index));
+                details.describe(index), unlessZero(payment.money(), standing.owed(index)));
     }
 
     private static Payment.ShownAttempt attempt(Payment.Attempt attempt) {
@@ -86,4 +90,6 @@ public final class PaymentView {
                         ? Optional.empty()
                         : Optional.of(Timestamps.format(attempt.retryAtNanos())));
     }
+
+static Optional<String> unlessZero(Denomination money, long units) { return units == 0 ? Optional.empty() : Optional.of(money.format(units)); }
 }

@@ -101,6 +101,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final GroupIndex<Payment> lookUps;
     public final GroupIndex<Payment> paymentsByStatus;
     public final GroupIndex<Seller> sellersByCurrency;
+public final GroupIndex<Seller> sellersByPayout;
     public final SortedRecords<PendingTransfer> postingsByTime;
     public final SortedRecords<Payout> payoutsByTime;
     public final GroupIndex<SettlementItem> oursByTime;
@@ -149,8 +150,8 @@ public final class Payments implements ChannelState, ArchiveState {
         this.ours = SettlementItem.OURS.in(source);
         this.sandbox = SettlementItem.SANDBOX.in(source);
         this.reconciliations = new Reconciliations(source);
-        this.risks = new Risks(source);
         this.serials = new Serials(source);
+this.risks = new Risks(source, serials);
         this.transfers = StripeTransfer.ROWS.in(source);
         this.destinations = StripeTransfer.Destination.ROWS.in(source);
         this.transfersByTime = transfers.sortedBy(one -> one.retry().nextNanos());
@@ -165,13 +166,14 @@ public final class Payments implements ChannelState, ArchiveState {
                 payments, one -> statusGroup(one.id().tenant(), one.status()), Payment::createdAtNanos);
         this.sellersByCurrency = new GroupIndex<>(
                 sellers, one -> one.id().tenant(), one -> one.money().currency());
-        this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
+        this.sellersByPayout = PayoutSchedule.index(sellers);
+this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
         this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
         this.oursByTime = new GroupIndex<>(ours, SettlementItem::tenant, SettlementItem::timeNanos);
         this.sandboxByTime = new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
         this.channels = CHANNELS.in(source);
         this.books = new Books(source, this);
-        this.ledger = new Ledger(source, postings, channels, books);
+        this.ledger = new Ledger(source, this);
         this.stripe = new StripeTables(source, this);
         this.details = PaymentDetails.ROWS.in(source);
         this.disputes = Dispute.ROWS.in(source);
@@ -195,7 +197,9 @@ public final class Payments implements ChannelState, ArchiveState {
         return channels;
     }
 
-    /** A payment that exists. */
+    @Override public void acknowledged(int to, long number, Moment moment) { ledger.acknowledged(to, number, moment); }
+
+/** A payment that exists. */
     public Payment payment(Payment.Id id) {
         return payments.find(id).orElseThrow();
     }

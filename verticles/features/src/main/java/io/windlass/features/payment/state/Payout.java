@@ -115,7 +115,7 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
         Seller seller = state.seller(this);
         return !standing.isManual()
                 && state.books.balance(seller.id(), psp).claimedSequence() > sequence
-                && state.books.at(seller, psp).payable() < 0;
+                && state.books.free(seller, psp) < 0;
     }
 
     public Shown shown(Payments state) {

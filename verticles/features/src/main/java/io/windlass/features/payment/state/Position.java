@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * The balances that one payment, payout or sum of provider entries adds to the ledger. The audit
  * adds them up, and a change of accounts moves them.
  *
- * @param balances minor units by account, without a prefix; they add up to 0
+ * @param balances minor units by account, without a prefix; with the refunds to accounts they add up to 0
  */
 public record Position(Accounts accounts, Denomination money, SortedMap<String, Long> balances) {
     /** The position of a payment. */
@@ -25,6 +25,8 @@ public record Position(Accounts accounts, Denomination money, SortedMap<String, 
             }
         }
         position.add(Ledger.UNALLOCATED + code, standing.unallocated());
+position.add(Ledger.OWED + code, standing.debts().owed());
+if (standing.debts().credited() != 0) { position.balances.merge(Ledger.PROVIDER + code, -standing.debts().credited(), Long::sum); }
         return position;
     }
 

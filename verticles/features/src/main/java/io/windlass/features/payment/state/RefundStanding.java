@@ -23,7 +23,7 @@ public record RefundStanding(
         /** The provider has confirmed it. */
         @Code(2)
         SUCCEEDED,
-        /** The buyer has not got the money, and the booking is undone. */
+        /** The buyer has not got the money, and is owed it. */
         @Code(3)
         FAILED;
 

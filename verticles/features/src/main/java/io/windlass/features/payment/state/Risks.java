@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import java.util.Locale;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -15,6 +16,7 @@ public final class Risks {
     public final Records<Payment.Id, RiskReview> reviews;
     public final SortedRecords<RiskReview> reviewsByTime;
     final Records<BuyerId, Velocity> velocities;
+private final Serials serials;
 
     /** Names a buyer. */
     record BuyerId(int tenant, String buyer) {}
@@ -25,7 +27,7 @@ public final class Risks {
                 RecordTable.of("payment-velocities", BuyerId.class, Velocity.class);
     }
 
-    Risks(TableSource source) {
+    Risks(TableSource source, Serials serials) { this.serials = serials;
         this.rules = RiskRules.ROWS.in(source);
         this.reviews = RiskReview.ROWS.in(source);
         this.reviewsByTime = reviews.sortedBy(one -> one.retry().nextNanos());
@@ -38,7 +40,7 @@ public final class Risks {
     }
 
     private Optional<String> brokenRule(RiskRules active, Payment payment) {
-        if (active.blockedBuyers().contains(payment.buyer().buyer())) {
+        if (active.blockedBuyers().stream().map(String::strip).anyMatch(payment.buyer().buyer().strip()::equalsIgnoreCase)) {
             return Optional.of("blocked_buyers");
         }
         if (active.amountLimits().stream().anyMatch(limit -> limit.isExceeded(payment.money(), payment.amount()))) {
@@ -70,7 +72,8 @@ public final class Risks {
     }
 
     private Velocity velocityWith(Payment payment) {
-        BuyerId id = new BuyerId(payment.id().tenant(), payment.buyer().buyer());
+        String buyer = payment.buyer().buyer();
+BuyerId id = new BuyerId(payment.id().tenant(), serials.isRevised() ? buyer.toLowerCase(Locale.ROOT) : buyer);
         long now = payment.createdAtNanos();
         return velocities
                 .find(id)

@@ -10,13 +10,18 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The serial numbers in the ids that payments make up. After a restore, sequences repeat, so they get the time too. */
+/**
+ * The turning points of a partition's log. After a restore, sequences repeat, so the ids that payments make up get the
+ * time too. With format 4, released events follow the revised rules.
+ */
 public final class Serials {
     static final RecordTable<Integer, Timed> ROWS = RecordTable.of("payment-serials", Integer.class, Timed.class);
 
-    private final Records<Integer, Timed> rows;
+    private static final int REVISED = 1;
 
-    /** The one row: serials have the time after the event {@code since}. */
+private final Records<Integer, Timed> rows;
+
+    /** A turning point, at the event {@code since}. */
     record Timed(int key, long since) {}
 
     Serials(TableSource source) {
@@ -32,11 +37,23 @@ public final class Serials {
 
     /** Makes the first outcome with events in a restored cluster begin the timed serials. */
     public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {
-        if (rows.contains(0) || !(outcome instanceof Outcome.Logged<Payments> logged)) {
+        return rows.contains(0) ? outcome : behind(new SerialsTimed(new TimeSerials()), outcome);
+}
+
+/** Whether the rules of format 4 apply. Until then, events change exactly the rows that their release changed. */
+public boolean isRevised() { return rows.contains(REVISED); }
+
+/** Makes the first outcome with events in format 4 begin the revised rules. */
+public Outcome<Payments> revising(Outcome<Payments> outcome) {
+return isRevised() ? outcome : behind(new RulesRevised(new ReviseRules()), outcome);
+}
+
+private static Outcome<Payments> behind(Event<Payments> first, Outcome<Payments> outcome) {
+if (!(outcome instanceof Outcome.Logged<Payments> logged) || logged.events().contains(first)) {
             return outcome;
         }
         List<Event<Payments>> events = new ArrayList<>(logged.events());
-        events.add(0, new SerialsTimed(new TimeSerials()));
+        events.add(0, first);
         return new Outcome.Logged<>(events, logged.fallback().isEmpty() ? logged.events() : logged.fallback());
     }
 
@@ -57,4 +74,15 @@ public final class Serials {
             state.serials.rows.put(new Timed(0, moment.sequence()));
         }
     }
+
+/** Begins the rules of format 4. */
+@Message(value = 0x0739, format = 4)
+public record ReviseRules() implements PaymentCommand {
+@Override public Outcome<Payments> decide(Payments state, Moment moment) {
+return state.serials.isRevised() ? PaymentCommand.nothing() : Outcome.logged(new RulesRevised(this)); } }
+
+/** Further events follow the rules of format 4. */
+@Message(value = 0x07BA, format = 4)
+public record RulesRevised(ReviseRules cause) implements PaymentEvent {
+@Override public void evolve(Payments state, Moment moment) { state.serials.rows.put(new Timed(REVISED, moment.sequence())); } }
 }

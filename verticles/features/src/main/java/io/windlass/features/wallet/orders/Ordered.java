@@ -34,7 +34,7 @@ public record Ordered(Id id, int from, int answer, String subject) {
         return new Ordered(
                 Id.of(transfer.from().name(), transfer.id().value()),
                 order.arrival().from(),
-                order.answer(),
+                order.answer() & ~TransferOrder.QUIET,
                 order.subject());
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Another feature has ordered a transfer. The next event records the result, unless its id was used
- * before.
+ * before or a quiet order is refused.
  *
  * @param isOpen whether another partition has to do its part, so that the outcome comes later
  * @param refusal the rejection number, or 0
@@ -41,8 +41,12 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
         Ordered order = Ordered.of(cause);
         if (isOpen) {
             OpenOrders.of(state).keep(order);
-        } else {
+        } else if (refusal != 0 || !cause.isQuiet()) {
             order.tell(state.channels(), moment, refusal, available, moment.sequence() + 1);
         }
     }
+
+@Override public Answer answer(Wallets state, Moment moment) { return isUnheard() ? OrderTransfer.UNHEARD : Answer.done(); }
+
+boolean isUnheard() { return refusal != 0 && cause.isQuiet(); }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.sellers;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,7 +43,7 @@ class SellersTest {
     @Test
     void aSellerTakesNoMoreMoneyThanCanBeCounted() {
         Denomination dollar = new Denomination(1, "USD", 2);
-        Seller seller = new Seller(new Seller.Id(0, "s1"), "Books", dollar, 0, 0, 0, 0);
+        Seller seller = new Seller(new Seller.Id(0, "s1"), "Books", dollar, 0, 0, 0, 0, Optional.empty());
         long half = Long.MAX_VALUE / 2;
         assertFalse(seller.plus(half - 5, 5, 0).isFull());
         assertTrue(seller.plus(half - 5, 6, 0).isFull());

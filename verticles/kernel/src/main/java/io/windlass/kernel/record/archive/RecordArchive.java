@@ -162,8 +162,7 @@ public final class RecordArchive {
             return again;
         }
         Event<S> restored = new ArchiveEvent.Restored<>(system, rehearse(again, state, shifted, met));
-        return new Outcome.Logged<>(
-                Stream.concat(Stream.of(restored), logged.events().stream()).toList());
+        return logged.behind(restored);
     }
 
     /** The bundles {@code known}, and all further ones that the events of an outcome meet. */
