@@ -112,6 +112,29 @@ groups:
           summary: "A webhook has given up events"
           description: "GET /v1/webhooks/ID/status counts them. Mend the receiver, then resend or rewind."
 
+      - alert: WindlassPaymentsStuck
+        expr: windlass_payments_stuck > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} {{ $labels.kind }} of the payment system are stuck"
+          description: "A buyer or a seller waits for money. GET /v1/payments/stuck lists them for each tenant."
+
+      - alert: WindlassDisputesOpen
+        expr: windlass_disputes_open > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} disputes are open"
+          description: "Send the provider your evidence in time. GET /v1/disputes lists them."
+
+      - alert: WindlassPaymentProviderFails
+        expr: increase(windlass_psp_errors_total[15m]) > 0.25 * increase(windlass_psp_requests_total[15m]) + 1
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "Requests of {{ $labels.instance }} to Stripe fail"
+          description: "Check the key and Stripe's status. GET /v1/psp and the attempts of a payment show the last results."
+
       - alert: WindlassFilesDamaged
         expr: windlass_damaged_files > 0
         for: 15m

@@ -45,11 +45,25 @@ export const retry = (name, style) => action({
 const refund = ({ payment_id: name, currency }, order) => action({
   label: 'Refund', grant: 'payments:write', style: 'small',
   about: `${money(order.refunded)} of ${money(order.amount, currency)} is refunded so far. A refund cannot be undone.`,
-  fields: [amountField({ value: isZero(order.refunded) ? order.amount : '' })],
-  async run({ amount }, key) {
-    const answer = await send('POST', `${path(name)}/refunds`, { refund_id: key, order_id: order.order_id, amount });
+  fields: [amountField({ value: order.owed ?? (isZero(order.refunded) ? order.amount : '') }),
+    { name: 'to_account', label: 'Wallet account in place of the card', optional: true }],
+  async run({ amount, to_account: account }, key) {
+    const answer = await send('POST', `${path(name)}/refunds`,
+      { refund_id: key, order_id: order.order_id, amount, to_account: account || undefined });
     return outcome(answer.status, 'refund', `${money(answer.amount, currency)} is refunded.`);
   },
+});
+
+/** @param {Json} payment @param {Json} order */
+const assign = (payment, order) => action({
+  label: 'Assign', grant: 'payments:operate', style: 'small',
+  about: 'Sets the share of this order in the money that the provider has taken.',
+  fields: [amountField({ value: payment.unassigned }), { name: 'claim', label: 'Taken by',
+    value: isZero(payment.disputed) ? 'refunded' : 'disputed',
+    options: [['refunded', 'a refund'], ['disputed', 'an open dispute'], ['charged_back', 'a lost dispute'],
+      ['correction', 'a correction']] }],
+  run: (values) => send('POST', `${path(payment.payment_id)}/assign`, { ...values, order_id: order.order_id })
+    .then(() => ({ message: 'The order bears it.' })),
 });
 
 /** @param {Json} order */
@@ -66,7 +80,8 @@ function orderActions(payment, order) {
     return link(page.reservation(payment.payment_id.replace(/-\d+$/, '')), 'Reservation');
   }
   if (payment.status !== 'SUCCEEDED' || order.refunded === order.amount) return nothing;
-  return [order.status === 'PAID' ? deliver(order) : nothing, refund(payment, order)];
+  return [order.status === 'PAID' ? deliver(order) : nothing, refund(payment, order),
+    payment.unassigned ? assign(payment, order) : nothing];
 }
 
 /** @param {Json} payment */
@@ -128,7 +143,7 @@ export async function paymentPage({ name }) {
   const { currency } = payment;
   const own = { payment_id: name, limit: 1000 };
   // This filter scans the archive, so it is asked only if it can find something.
-  const hasRefunds = payment.status !== 'SUCCEEDED' || payment.orders.some(
+  const hasRefunds = payment.status !== 'SUCCEEDED' || payment.owed || payment.unassigned || payment.orders.some(
     (/** @type {Json} */ order) => !isZero(order.refunded) || !isZero(order.refunds_failed));
   const [{ refunds }, { disputes }] = await Promise.all([
     hasRefunds ? get('/v1/refunds', own) : { refunds: [] }, get('/v1/disputes', own)]);
@@ -139,7 +154,8 @@ export async function paymentPage({ name }) {
     Provider: `${payment.provider}, ${payment.mode} mode`, Refunded: unlessZero(payment.refunded, currency),
     Disputed: unlessZero(payment.disputed, currency), 'Charged back': unlessZero(payment.charged_back, currency),
     Correction: unlessZero(payment.correction, currency), 'Provider\'s fee': unlessZero(payment.provider_fee, currency),
-    ...metadataOf(payment.metadata),
+    'Owed to the buyer': payment.owed && money(payment.owed, currency),
+    Unassigned: payment.unassigned && money(payment.unassigned, currency), ...metadataOf(payment.metadata),
   })))}
   ${card('Orders', table('Orders', [
     { label: 'Order', cell: (row) => html`${id(row.order_id)} ${row.description}` },

@@ -82,7 +82,7 @@ const repeat = (path, body) => action({
 
 /** @returns {Promise<Json[]>} */
 async function stuckWork() {
-  const { payments: charges, refunds, payouts, transfers } = await get('/v1/payments/stuck');
+  const { payments: charges, refunds, payouts, transfers, debts, schedules } = await get('/v1/payments/stuck');
   return [
     ...charges.map((/** @type {Json} */ one) => (
       { ...one, kind: 'Payment', of: to('payment', one.payment_id), cure: retry(one.payment_id, 'small') })),
@@ -94,6 +94,9 @@ async function stuckWork() {
     ...transfers.map((/** @type {Json} */ one) => ({ ...one, kind: 'Transfer',
       of: html`${to('account', one.from_account)} to ${to('account', one.to_account)}`,
       last_result: html`The wallet refuses it; next attempt at ${time(one.retry_at)}` })),
+    ...debts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('payment', one.payment_id),
+      amount: one.unassigned ?? one.owed, last_result: one.unassigned ? 'No order bears it' : 'Owed to the buyer' })),
+    ...schedules.map((/** @type {Json} */ one) => ({ ...one, kind: 'Schedule', of: to('seller', one.seller_id) })),
   ];
 }
 

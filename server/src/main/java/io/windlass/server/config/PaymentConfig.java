@@ -52,7 +52,8 @@ public record PaymentConfig(
                 stripe,
                 nightly,
                 new SecureRandom()::nextLong,
-                hasSandbox);
+                hasSandbox,
+                faults.isEmpty() && webhooks.isEmpty());
     }
 
     private static Optional<LocalTime> nightly(Settings settings) {

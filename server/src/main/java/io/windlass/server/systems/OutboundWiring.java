@@ -1,6 +1,5 @@
 package io.windlass.server.systems;
 
-import io.windlass.features.payment.PaymentFeature;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -10,6 +9,7 @@ import io.windlass.edge.node.outbound.HttpCalls;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.OutsideCalls;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
@@ -32,12 +32,16 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
 
     /** Starts executing the partitions' outbound calls. */
     public void open(Outside outside, MeterRegistry registry) {
-        var meters = Engines.find(features, PaymentFeature.class).map(payments -> new PaymentMeters(payments, registry));
-EffectRuns effects = new EffectRuns(vertx.getOrCreateContext(), meters.map(all -> all.counting(outside)).orElse(outside));
+        var meters =
+                Engines.find(features, PaymentFeature.class).map(payments -> new PaymentMeters(payments, registry));
+        EffectRuns effects = new EffectRuns(
+                vertx.getOrCreateContext(),
+                meters.map(all -> all.counting(outside)).orElse(outside));
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
         service.whenHosted(partition -> {
-            effects.serve(partition); meters.ifPresent(all -> all.serve(partition));
+            effects.serve(partition);
+            meters.ifPresent(all -> all.serve(partition));
             feeds.ifPresent(all -> all.serve(partition));
         });
     }

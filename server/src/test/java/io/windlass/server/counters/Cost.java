@@ -18,7 +18,7 @@ enum Cost {
     LOCAL_TRANSFER_LOG_BYTES(96, 1),
     SAGA_LOG_BYTES(296, 3),
     PAYMENT_LOG_BYTES(2_140, 3),
-    PAYMENT_EVENTS(12, 3),
+    PAYMENT_EVENTS(7, 0),
 
     // Three simulated nodes together: a frame of one transfer.
     FRAME_MESSAGES(7.53, 5),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
+import io.windlass.server.LocalNode;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -11,6 +12,7 @@ import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,35 @@ class PaymentIT {
                     .has("/rows/2/description", "refund: order_id o-1, payment_id p-1, refund_id r-1");
             aRunFindsAForeignTransfer(client);
             aLargeFileIsReadInParts(client);
+        }
+    }
+
+    @Test
+    void aFailedRefundIsCountedAndReachesAnAccountAlsoAfterTheWalletHasRefusedTransfers() throws Exception {
+        try (LocalNode node = new LocalNode(directory, List.of("groups.money.partitions=3"))) {
+            Client client = node.client();
+            client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}")
+                    .expect(201);
+            client.post("/v1/accounts/payments:pending:s1/freeze", "{}").expect(200);
+            pay(client, open(client, "p-1", "o-1"), "4242424242424242").expect(303);
+            client.post("/sandbox/payments/p-1/simulate", "{\"event\":\"refunds_fail\"}")
+                    .expect(200);
+            client.post("/v1/payments/p-1/refunds", refund("r-1", "4.00")).has("/status", "FAILED");
+            await(client, "/v1/payments/stuck", "/transfers/0/currency", "USD");
+            client.post("/v1/accounts/payments:pending:s1/unfreeze", "{}").expect(200);
+            Await.until(() -> client.get("/metrics").body().contains("windlass_payments_stuck{kind=\"debts\"} 1"));
+            for (String account : List.of("ann", "ben", "cy", "di")) {
+                client.put("/v1/accounts/" + account, "{\"currency\":\"USD\"}").expect(201);
+                client.post(
+                                "/v1/payments/p-1/refunds",
+                                refund(account, "1.00").replace("}", ",\"to_account\":\"" + account + "\"}"))
+                        .expect(201);
+                await(client, "/v1/refunds/" + account, "/status", "SUCCEEDED");
+                client.get("/v1/accounts/" + account + "/balance").has("/posted", "1.00");
+            }
+            await(client, "/v1/accounts/payments:pending:s1/balance", "/posted", "26.00");
+            client.get("/v1/accounts/payments:owed:USD/balance").has("/posted", "0.00");
+            client.get("/v1/audit/payments").has("/mismatches", "0");
         }
     }
 

@@ -156,9 +156,9 @@ class BookingMutantsTest {
                         "the ledger differs"),
                 bug(
                         "refunds in parts are not added up",
-                        "payment/refunds/RefundOrder",
-                        "payment.isPaid() ? order.left()",
-                        "payment.isPaid() ? order.amount()",
+                        "payment/state/PaymentStanding",
+                        "get(index).left() - debts.unassigned()",
+                        "get(index).amount()",
                         "more is refunded than was paid"),
                 bug(
                         "the seller gets the fee as well",
@@ -191,6 +191,18 @@ class BookingMutantsTest {
                         "claiming.restore(refund, purpose)",
                         "claiming.note(reason)",
                         "the provider has another sum"),
+                bug(
+                        "a delivery takes the fee of its day",
+                        "payment/charges/Income",
+                        "payment.hasRates()",
+                        "false",
+                        "entitled"),
+                bug(
+                        "one seller's dispute is taken from all",
+                        "payment/claims/Allocation",
+                        "if (isClear ||",
+                        "if (true ||",
+                        ""),
                 bug(
                         "a lost dispute goes back to the seller",
                         "payment/disputes/Disputes",

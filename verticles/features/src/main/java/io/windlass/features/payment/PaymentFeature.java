@@ -1,8 +1,7 @@
 package io.windlass.features.payment;
 
-import java.util.Map;
-import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.api.PaymentEndpoints;
+import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.charges.ShopCommand;
 import io.windlass.features.payment.charges.ShopEvent;
 import io.windlass.features.payment.modes.ModeCommand;
@@ -66,6 +65,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -91,7 +91,8 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                                     ModeCommand.class,
                                     ReportCommand.class,
                                     FaultCommand.class,
-                                    Serials.TimeSerials.class, Serials.ReviseRules.class,
+                                    Serials.TimeSerials.class,
+                                    Serials.ReviseRules.class,
                                     SettleTransfer.class)
                                     .stream(),
                             Stream.concat(
@@ -114,7 +115,8 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                             ModeEvent.class,
                             ReportEvent.class,
                             FaultEvent.class,
-                            Serials.SerialsTimed.class, Serials.RulesRevised.class,
+                            Serials.SerialsTimed.class,
+                            Serials.RulesRevised.class,
                             TransferSettled.class)
                             .stream(),
                     Stream.concat(
@@ -153,9 +155,12 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
     }
 
     /** See {@link PaymentTotals#of}. */
-public Map<String, Long> totals(Payments committed, Deadlines deadlines) { return PaymentTotals.of(committed, deadlines); }
+    public Map<String, Long> totals(Payments committed, Deadlines deadlines) {
+        return PaymentTotals.of(committed, deadlines);
+    }
 
-@Override public String name() {
+    @Override
+    public String name() {
         return "payment";
     }
 
@@ -238,8 +243,11 @@ public Map<String, Long> totals(Payments committed, Deadlines deadlines) { retur
                 .forEach(one -> due.add(
                         new PostingCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
-        committed.sellersByPayout.due(0, deadlines, DUE_MAX).forEach(one -> due.add(new PayoutCommand.RunSchedule(one.id(), settings.psp())));
-due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
+        committed
+                .sellersByPayout
+                .due(0, deadlines, DUE_MAX)
+                .forEach(one -> due.add(new PayoutCommand.RunSchedule(one.id(), settings.psp())));
+        due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, settings, deadlines).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));
         due.addAll(committed.archive().due(deadlines));

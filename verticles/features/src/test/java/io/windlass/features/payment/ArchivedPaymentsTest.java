@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
@@ -32,11 +33,11 @@ class ArchivedPaymentsTest {
     private static final int SALES = 4;
     private static final Map<String, String> DAY = Map.of("date", "2027-01-15");
 
-    private final Shop archiving = shop(0);
-    private final Shop keeping = shop(Integer.MAX_VALUE);
+    private final Shop archiving = shop(0, false);
+    private final Shop keeping = shop(Integer.MAX_VALUE, false);
 
-    private static Shop shop(int kept) {
-        Shop shop = new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept));
+    private static Shop shop(int kept, boolean isUpgrading) {
+        Shop shop = new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), kept), isUpgrading);
         for (int i = 1; i <= SALES; i++) {
             shop.sell("p-" + i, "o-" + i);
         }
@@ -136,6 +137,7 @@ class ArchivedPaymentsTest {
         both(shop -> shop.refund("p-1", "o-1", "r-2", "5.00"));
         assertSameBooks();
         both(shop -> shop.simulate("refund_fails", "refund_id", "r-2"));
+        both(shop -> shop.refund("p-1", "o-1", "r-3", "5.00"));
         for (String event : List.of("dispute_opens", "dispute_lost", "dispute_won", "charge_fails")) {
             assertSameBooks();
             assertHas(both(shop -> shop.simulate(event)), "'payment_id':'p-1'");
@@ -181,7 +183,9 @@ class ArchivedPaymentsTest {
     @Test
     void bundlesKeepTheirLayout() {
         Sink sink = new Sink(1_024);
-        archiving.node.log().stream().filter(event -> event.type() == 0x07FD).forEach(event -> event.write(sink));
+        shop(0, true).node.log().stream()
+                .filter(event -> event.type() == 0x07FD)
+                .forEach(event -> event.write(sink));
         CRC32 sum = new CRC32();
         sum.update(sink.toBytes());
         assertEquals(558_430_084L, sum.getValue());
@@ -242,5 +246,30 @@ class ArchivedPaymentsTest {
         assertEquals(3, (first + second).split("refund_id", -1).length - 1);
         assertEquals(1, second.split("refund_id", -1).length - 1);
         assertHas(second, "'next_cursor':null");
+    }
+
+    @Test
+    void aLargePaymentAndACorrectionLeaveMemory() {
+        archiving.open(
+                "p-large",
+                IntStream.range(0, 50).mapToObj(i -> "o".repeat(254) + i).toArray(String[]::new));
+        archiving.call("POST /sandbox/payments/{payment_id}/pay", "payment_id", "p-large", "card", "pays");
+        rest(archiving);
+        archiving.call(
+                "POST /sandbox/payments/{payment_id}/simulate", "payment_id", "p-large", "event", "dispute_opens");
+        String file = archiving.page("GET /sandbox/settlements", DAY, "").replace("p-4,30.00", "p-4,31.00");
+        String id = archiving.page("POST /v1/reconciliations", DAY, file).split("\"", -1)[3];
+        archiving.page(
+                "POST /v1/reconciliations/{reconciliation_id}/mismatches/{mismatch_id}/resolve",
+                Map.of("action", "correct", "reason", "checked"),
+                "",
+                id,
+                "1");
+        rest(archiving);
+        assertEquals(
+                0,
+                archiving.committed().payments.count()
+                        + archiving.committed().reconciliations.adjustments.count());
+        assertHas(archiving.page("POST /v1/reconciliations", DAY, file), "'mismatches':0");
     }
 }

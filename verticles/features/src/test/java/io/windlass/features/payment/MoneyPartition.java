@@ -5,6 +5,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.orders.PostedBalances;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Effect;
@@ -40,6 +41,10 @@ public final class MoneyPartition {
     private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
     private int committedCount;
+
+    /** Whether outcomes log their fallback, as they do beside an older release. */
+    boolean isUpgrading;
+
     private long nowNanos = START_NANOS;
 
     MoneyPartition(PaymentFeature feature) {
@@ -76,7 +81,8 @@ public final class MoneyPartition {
             if (outcome instanceof Outcome.Answered<S> answered) {
                 return answered::answer;
             }
-            List<Event<S>> events = ((Outcome.Logged<S>) outcome).events();
+            Outcome.Logged<S> logged = (Outcome.Logged<S>) outcome;
+            List<Event<S>> events = isUpgrading && !logged.fallback().isEmpty() ? logged.fallback() : logged.events();
             for (Event<S> event : events) {
                 log.add(event);
                 event.evolve(decided, moment(log.size()));
@@ -102,12 +108,17 @@ public final class MoneyPartition {
         }
 
         private void sendTo(Hosted<?> receiver) {
-            receiver.take(committed);
-            Mail.taken(feature, committed, receiver.feature).forEach(this::submit);
+            if (receiver.take(committed)) {
+                Mail.taken(feature, committed, receiver.feature).forEach(this::submit);
+            }
         }
 
-        private void take(Object sender) {
-            Mail.to(feature, sender).forEach(this::submit);
+        private boolean take(Object sender) {
+            boolean isTaken = true;
+            for (Command<S> message : Mail.to(feature, sender)) {
+                isTaken &= !(submit(message).get() instanceof Unavailable);
+            }
+            return isTaken;
         }
     }
 
@@ -153,7 +164,10 @@ public final class MoneyPartition {
 
     /** The wallet's balance of an account of payments, such as {@code fees:USD}. */
     public long posted(String account) {
-        String id = Ledger.PREFIX + account;
+        return balance(Ledger.PREFIX + account);
+    }
+
+    long balance(String id) {
         return read(cut -> PostedBalances.of(cut, 0, Set.of(id)).getOrDefault(id, 0L));
     }
 

@@ -9,6 +9,7 @@ import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.settlement.SettlementItem;
+import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
@@ -69,7 +70,8 @@ final class PaymentInvariants {
                         + posted(Psp.SANDBOX, "costs:USD")
                         + posted(Psp.SANDBOX, "settled:USD"),
                 "the sandbox's account is wrong");
-        unallocated.forEach((one, sum) -> assertEquals(sum, posted(one, "unallocated:USD"), "unallocated"));
+        unallocated.forEach((one, sum) ->
+                assertEquals(sum, posted(one, "unallocated:USD") + posted(one, "owed:USD"), "unallocated"));
         Psp psp = Psp.STRIPE_TEST;
         assertEquals(
                 stripe.total("", "fee") - stripe.total("", "amount"),
@@ -164,10 +166,14 @@ final class PaymentInvariants {
         long kept = stripe.kept(id) + atSandbox.getOrDefault(id, 0L);
         long ofOrders = payment.isBooked() ? payment.amount() - payment.refunded() : 0;
         if (!hasFailedUnseen(payment)) {
-            assertEquals(ofOrders + state.books.standing(payment).unallocated(), kept, "the provider has another sum");
+            assertEquals(ofOrders + state.books.standing(payment).surplus(), kept, "the provider has another sum");
         }
         unallocated.merge(state.books.standing(payment).psp(), kept - ofOrders, Long::sum);
-        assertEquals(payment.isPaid() ? Math.max(0, kept) : 0, ofOrders, "sellers have money that is gone");
+        Debts debts = state.books.standing(payment).debts();
+        assertEquals(
+                payment.isPaid() ? Math.max(0, kept - debts.owed()) : 0,
+                ofOrders - debts.unassigned(),
+                "sellers have money that is gone");
     }
 
     private void checkPayout(Payout payout) {

@@ -68,6 +68,7 @@ public final class PaymentRun {
         random = new SplittableRandom(seed);
         isStripe = seed % 2 == 0;
         node = new MoneyPartition(Shop.newFeature(Shop.STRIPE, Optional.empty(), kept));
+        node.isUpgrading = seed % 5 == 0;
         stripe = new StripeModel(random.split());
         invariants = new PaymentInvariants(node, stripe);
     }
@@ -82,6 +83,9 @@ public final class PaymentRun {
         Optional<String> failure = Optional.empty();
         try {
             run.play();
+            if (seed % 4 == 1) {
+                new EntitlementRun(seed, kept).play();
+            }
         } catch (AssertionError | RuntimeException wrong) {
             failure = Optional.of("seed " + seed + ": " + wrong);
         }
@@ -108,6 +112,7 @@ public final class PaymentRun {
             runNode();
             if (i % 40 == 39) {
                 node.age();
+                node.isUpgrading = false;
             }
         }
 

@@ -45,7 +45,12 @@ public final class Shop {
     }
 
     Shop(PaymentFeature feature) {
+        this(feature, false);
+    }
+
+    Shop(PaymentFeature feature, boolean isUpgrading) {
         node = new MoneyPartition(feature);
+        node.isUpgrading = isUpgrading;
         requests = new Requests<>(node, node.payments);
         seller("10");
     }
@@ -127,6 +132,10 @@ public final class Shop {
 
     public String call(String endpoint, Object... fields) {
         return JsonText.of(requests.call(endpoint, fields));
+    }
+
+    String wallet(String endpoint, Object... fields) {
+        return JsonText.of(new Requests<>(node, node.wallet).call(endpoint, fields));
     }
 
     public String page(String name, Map<String, String> fields, String body, String... path) {

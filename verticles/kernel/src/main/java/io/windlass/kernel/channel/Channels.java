@@ -67,9 +67,11 @@ public final class Channels {
     }
 
     /** The number of the newest message to an address. */
-public long sent(int to) { return peer(to).sent(); }
+    public long sent(int to) {
+        return peer(to).sent();
+    }
 
-/** Records the receipt of a message. Called only by the message's events. */
+    /** Records the receipt of a message. Called only by the message's events. */
     public void receive(Arrival arrival) {
         ChannelPeer peer = peer(arrival.from());
         Invariant.hold(peer.received() + 1 == arrival.number(), "a message is taken out of order");

@@ -28,8 +28,10 @@ record Confirmed<S extends ChannelState>(Confirm<S> cause) implements Event<S> {
 
     @Override
     public void evolve(S state, Moment moment) {
-        for (long taken = state.channels().confirmed(cause.to()) + 1; taken <= cause.number(); taken++) { state.acknowledged(cause.to(), taken, moment); }
-state.channels().confirm(cause.to(), cause.number());
+        for (long taken = state.channels().confirmed(cause.to()) + 1; taken <= cause.number(); taken++) {
+            state.acknowledged(cause.to(), taken, moment);
+        }
+        state.channels().confirm(cause.to(), cause.number());
     }
 
     @Override

@@ -41,9 +41,12 @@ public final class PartialIndex<R> implements RecordFollower<R> {
     }
 
     /** The rows of all tenants. */
-public Stream<R> all() { return index.all(); }
+    public Stream<R> all() {
+        return index.all();
+    }
 
-@Override public void leaves(int row, R record) {
+    @Override
+    public void leaves(int row, R record) {
         if (condition.test(record)) {
             index.leaves(row, NO_WORDS, 0);
         }

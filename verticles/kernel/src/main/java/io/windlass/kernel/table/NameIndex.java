@@ -63,9 +63,12 @@ public final class NameIndex<R> implements RowFollower {
     }
 
     /** The rows of all tenants, in no order, read on demand. */
-public Stream<R> all() { return present.stream().mapToObj(reader).flatMap(Optional::stream); }
+    public Stream<R> all() {
+        return present.stream().mapToObj(reader).flatMap(Optional::stream);
+    }
 
-@Override public void leaves(int row, long[] words, int at) {
+    @Override
+    public void leaves(int row, long[] words, int at) {
         present.clear(row);
         changed.set(row);
     }

@@ -1,16 +1,14 @@
 package io.windlass.features.payment.api;
 
-import io.windlass.features.payment.queries.ListPayments;
-import io.windlass.kernel.record.Since;
-import io.windlass.features.payment.state.Seller;
-import io.windlass.kernel.rule.Deadlines;
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.queries.ListPayments;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StuckRows;
 import io.windlass.kernel.answer.Answer;
@@ -19,8 +17,10 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.record.archive.RecordArchive;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -57,14 +57,29 @@ public record ListStuck(
             List<StuckTransfer> transfers,
 
             @Pages.Next Optional<String> nextCursor,
-@Since(4) @Property("Payments with money that is owed or unassigned.") List<ListPayments.ListedPayment> debts,
-@Since(4) @Property("Sellers whose scheduled payout is refused.") List<StuckSchedule> schedules)
+
+            @Since(4) @Property("Payments with money that is owed or unassigned.")
+            List<ListPayments.ListedPayment> debts,
+
+            @Since(4) @Property("Sellers whose scheduled payout is refused.")
+            List<StuckSchedule> schedules)
             implements RecordDocument {}
 
     /** A schedule whose last run was refused. */
-public record StuckSchedule(Seller.Id id, @Property(value = "The code of the refusal.", example = "seller-has-no-account") String lastResult) {}
+    public record StuckSchedule(Seller.Id id, Unconfirmed money) {
+        static StuckSchedule of(Payments committed, Seller seller) {
+            long payable =
+                    committed.books.free(seller, committed.shownPsp(seller.id().tenant()));
+            return new StuckSchedule(
+                    seller.id(),
+                    new Unconfirmed(
+                            seller.money().format(payable),
+                            seller.money().code(),
+                            seller.schedule().orElseThrow().refusal().orElseThrow()));
+        }
+    }
 
-/** A payment that may have been charged. */
+    /** A payment that may have been charged. */
     public record StuckPayment(
             @Property(value = "The payment.", example = "p-1")
             String paymentId,
@@ -182,9 +197,15 @@ public record StuckSchedule(Seller.Id id, @Property(value = "The code of the ref
                 .between(tenant, cursor, last)
                 .map(StuckTransfer::of)
                 .toList();
-        List<ListPayments.ListedPayment> debts = rows.debts.between(tenant, cursor, last).map(one -> ListPayments.ListedPayment.of(committed, committed.payment(one.id()))).toList();
-List<StuckSchedule> schedules = rows.schedules.between(tenant, cursor, last).map(one -> new StuckSchedule(one.id(), one.schedule().orElseThrow().refusal().orElseThrow())).toList();
-return new Finding.Found<>(
+        List<ListPayments.ListedPayment> debts = rows.debts
+                .between(tenant, cursor, last)
+                .map(one -> ListPayments.ListedPayment.of(committed, committed.payment(one.id())))
+                .toList();
+        List<StuckSchedule> schedules = rows.schedules
+                .between(tenant, cursor, last)
+                .map(one -> StuckSchedule.of(committed, one))
+                .toList();
+        return new Finding.Found<>(
                 Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last, debts, schedules)));
     }
 
@@ -218,5 +239,7 @@ return new Finding.Found<>(
         return committed.books.standing(payment).surplus() > 0;
     }
 
-static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) { return payout.isStuck(committed) || deadlines.delayedBy(PAYOUT_NANOS).isDue(payout.dueNanos()); }
+    static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) {
+        return payout.isStuck(committed) || deadlines.delayedBy(PAYOUT_NANOS).isDue(payout.dueNanos());
+    }
 }

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.api;
 
-import io.windlass.features.payment.refunds.RefundCommand;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.OPERATE;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
@@ -19,7 +18,7 @@ import io.windlass.features.payment.queries.ProviderView;
 import io.windlass.features.payment.reconciliation.BookQuestion;
 import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.reconciliation.RunCommand;
-import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.refunds.RefundCommand;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
@@ -64,8 +63,10 @@ public final class PaymentEndpoints {
             get(705, PAYMENT, READ, "Shows a payment").asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
             post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
                     .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
-            post(736, PAYMENT + "/assign", OPERATE, "Assigns a refund or dispute at the provider to an order").submits(RefundCommand.AssignClaim.class, Payment.Shown.class),
-CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of a seller's payouts").submits(SellerCommand.SchedulePayouts.class, Seller.Shown.class)),
+            post(736, PAYMENT + "/assign", OPERATE, "Assigns a refund or dispute at the provider to an order")
+                    .submits(RefundCommand.AssignClaim.class, Payment.Shown.class),
+            CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of a seller's payouts")
+                    .submits(SellerCommand.SchedulePayouts.class, Seller.Shown.class)),
             get(708, PAYMENTS + "/stuck", READ, "Lists the stuck payments, refunds, payouts and transfers")
                     .asks(ListStuck.class, ListStuck.Stuck.class),
             post(709, PAYMENT + "/retry", OPERATE, "Retries the status look-up at the payment provider")
@@ -118,7 +119,9 @@ CONDITIONS.guard(post(739, SELLER + "/schedule", OPERATE, "Sets the schedule of 
                         NewRequests.openPayment(PAYMENTS, settings)),
                 RECORDS.stream());
         Endpoint<Payments> refund = NewRefund.endpoint(PAYMENT + "/refunds");
-return Stream.of( asked.map(PaymentEndpoints::home), Stream.of(with(refund, refund.verb())),
+        return Stream.of(
+                        asked.map(PaymentEndpoints::home),
+                        Stream.of(with(refund, refund.verb())),
                         SANDBOX.stream()
                                 .map(one -> settings.psp() == Psp.SANDBOX ? home(one) : with(one, PaymentPages.off())),
                         ListEndpoints.ALL.stream(),

@@ -1,7 +1,5 @@
 package io.windlass.features.payment.charges;
 
-import java.util.Optional;
-import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.settlement.SettlementItem;
@@ -14,8 +12,10 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RefundStanding;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /** Books the charge and the deliveries of a payment. Used by events only. */
 public record Income(Payments state, Payment payment, Moment moment) {
@@ -80,12 +80,14 @@ public record Income(Payments state, Payment payment, Moment moment) {
     /** Makes the seller's share of an order payable. */
     public void deliver(Order order) {
         Seller seller = state.seller(payment, order);
-Order after = order.delivered(payment.hasRates() ? order.rate() : seller.fee());
+        Order after = order.delivered(payment.hasRates() ? order.rate() : seller.fee());
         long left = order.left();
         long fee = after.fee();
         Accounts accounts = accounts();
         state.payments.put(payment.with(after));
-seller.schedule().ifPresent(one -> state.sellers.put(seller.with(Optional.of(one.delivered(left - fee, moment.timeNanos())))));
+        seller.schedule()
+                .ifPresent(one ->
+                        state.sellers.put(seller.with(Optional.of(one.delivered(left - fee, moment.timeNanos())))));
         state.books.credit(accounts, order.sellerId(), -left, left - fee, 0);
         String pending = Ledger.PENDING + order.sellerId();
         entry(accounts, Purpose.of("delivery", payment), order)

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.charges;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
@@ -164,19 +165,32 @@ public sealed interface ShopCommand extends PaymentCommand {
                     money,
                     Status.REQUIRES_ACTION,
                     new Payment.Checkout(token, secret, now, end, false, 0),
-                    orders.stream().map(order -> order.in(money, hasRates ? seller(state, order).fee() : 0)).toList(),
+                    orders.stream()
+                            .map(order -> order.in(
+                                    money, hasRates ? seller(state, order).fee() : 0))
+                            .toList(),
                     List.of(),
-                    new Retry(0, now, isStripe ? Retry.NEVER : end), hasRates);
+                    new Retry(0, now, isStripe ? Retry.NEVER : end),
+                    hasRates);
         }
 
-        private Denomination money(Payments state) { return seller(state, orders.get(0)).money(); }
+        private Denomination money(Payments state) {
+            return seller(state, orders.get(0)).money();
+        }
 
-private Seller seller(Payments state, Order.Wanted order) { return state.sellers.find(new Seller.Id(id.tenant(), order.sellerId())).orElseThrow(); }
+        private Seller seller(Payments state, Order.Wanted order) {
+            return state.sellers
+                    .find(new Seller.Id(id.tenant(), order.sellerId()))
+                    .orElseThrow();
+        }
     }
 
     /** Opens a payment that has descriptions, metadata or a cancel address. */
     @Message(value = 0x071E, version = 2, format = 3)
     record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand, AddsRows {
+        /** Leaves room in a bundle of the archive for all that can happen to the payment. */
+        private static final int BYTES_MAX = 48_000;
+
         @Override
         public int bytes() {
             return 16_384;
@@ -187,6 +201,14 @@ private Seller seller(Payments state, Order.Wanted order) { return state.sellers
             if (state.payments.contains(opening.id)
                     && !state.details(opening.id).equals(details)) {
                 return Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
+            }
+            Sink encoded = new Sink(1_024);
+            write(encoded);
+            if (encoded.length() > BYTES_MAX && !state.payments.contains(opening.id)) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "orders",
+                        "the ids, descriptions and metadata of a payment must fit 48,000 bytes"));
             }
             Outcome<Payments> outcome = opening.decide(state, moment, Optional.empty());
             return outcome instanceof Outcome.Logged<Payments> logged

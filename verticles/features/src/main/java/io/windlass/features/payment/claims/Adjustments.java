@@ -23,11 +23,11 @@ public record Adjustments(Payments state, Moment moment) {
 
     /** The corrections that are booked for an entry. */
     public static long total(Payments state, SettlementItem.Id entry, Denomination money) {
-        return  state.reconciliations
-                        .adjustments
-                        .find(new Correction.Id(entry.tenant(), entry.name(), money.code()))
-                        .map(Adjustment::total)
-                        .orElse(0L);
+        return state.reconciliations
+                .adjustments
+                .find(new Correction.Id(entry.tenant(), entry.name(), money.code()))
+                .map(Adjustment::total)
+                .orElse(0L);
     }
 
     /** Undoes the corrections of an entry that the provider has reported itself meanwhile. */

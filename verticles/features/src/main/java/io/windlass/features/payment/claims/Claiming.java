@@ -1,7 +1,5 @@
 package io.windlass.features.payment.claims;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.state.Books;
 import io.windlass.features.payment.state.Claims;
@@ -18,35 +16,39 @@ import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
-import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Books the money that the provider takes from a payment or gives back. Used by events only. */
 public record Claiming(Payments state, Payment.Id id, Moment moment) {
     /** Adds to the claims on the payment, and takes them from its orders as far as those reach. */
     public void add(Claims more, Purpose purpose) {
-PaymentStanding before = standing();
-Allocation allocation = new Allocation(payment(), before, more);
-if (state.serials.isRevised()) { allocation.attribute(); } else { allocation.prorate(); }
-book(before, allocation, purpose);
-}
+        PaymentStanding before = standing();
+        Allocation allocation = new Allocation(payment(), before, more);
+        if (state.serials.isRevised()) {
+            allocation.attribute();
+        } else {
+            allocation.prorate();
+        }
+        book(before, allocation, purpose);
+    }
 
-/** Sets the share of an order in one kind of claim. */
-public void assign(int order, Claims.Kind kind, long amount, Purpose purpose) {
-Allocation allocation = new Allocation(payment(), standing(), Claims.NONE);
-allocation.set(order, kind.index(), amount);
-book(standing(), allocation, purpose);
-}
+    /** Sets the share of an order in one kind of claim. */
+    public void assign(int order, Claims.Kind kind, long amount, Purpose purpose) {
+        Allocation allocation = new Allocation(payment(), standing(), Claims.NONE);
+        allocation.set(order, kind.index(), amount);
+        book(standing(), allocation, purpose);
+    }
 
-private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
-Payment payment = payment();
-Claims wanted = allocation.wanted;
-List<Claims> borne = allocation.shares();
-long unassigned = state.serials.isRevised() ? allocation.unassigned() : 0;
-hold(before, unassigned);
-List<PaymentStanding.Share> shares = new ArrayList<>();
+    private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
+        Payment payment = payment();
+        Claims wanted = allocation.wanted;
+        List<Claims> borne = allocation.shares();
+        long unassigned = state.serials.isRevised() ? allocation.unassigned() : 0;
+        hold(before, unassigned);
+        List<PaymentStanding.Share> shares = new ArrayList<>();
         for (int i = 0; i < borne.size(); i++) {
             bear(i, before, borne.get(i), purpose);
             shares.add(new PaymentStanding.Share(borne.get(i), before.share(i).failedRefunds()));
@@ -59,15 +61,21 @@ List<PaymentStanding.Share> shares = new ArrayList<>();
     }
 
     /** Keeps from the payouts of each seller as much as its orders may have to bear. */
-private void hold(PaymentStanding before, long unassigned) {
-Map<String, Long> sold = new TreeMap<>();
-payment().orders().forEach(order -> sold.merge(order.sellerId(), order.amount(), Long::sum));
-sold.forEach((seller, amount) -> {
-long more = Math.min(amount, unassigned) - Math.min(amount, before.debts().unassigned());
-if (more != 0) { state.books.balances.put(state.books.balance(new Seller.Id(id.tenant(), seller), before.psp()).plusHeld(more, moment)); }
-}); }
+    private void hold(PaymentStanding before, long unassigned) {
+        Map<String, Long> sold = new TreeMap<>();
+        payment().orders().forEach(order -> sold.merge(order.sellerId(), order.amount(), Long::sum));
+        sold.forEach((seller, amount) -> {
+            long more = Math.min(amount, unassigned)
+                    - Math.min(amount, before.debts().unassigned());
+            if (more != 0) {
+                state.books.balances.put(state.books
+                        .balance(new Seller.Id(id.tenant(), seller), before.psp())
+                        .plusHeld(more, moment));
+            }
+        });
+    }
 
-private static PaymentOutcome.News news(Claims claims) {
+    private static PaymentOutcome.News news(Claims claims) {
         if (claims.lost() > 0) {
             return PaymentOutcome.News.CHARGED_BACK;
         }
@@ -93,8 +101,14 @@ private static PaymentOutcome.News news(Claims claims) {
         Payment payment = payment();
         Order order = payment.order(refund.orderId()).orElseThrow();
         if (state.serials.isRevised()) {
-put(standing(), standing().with(standing().debts().plusFailed(payment.orders().indexOf(order), refund.amount())), purpose);
-} else { withdraw(order, -refund.amount(), purpose); }
+            put(
+                    standing(),
+                    standing()
+                            .with(standing().debts().plusFailed(payment.orders().indexOf(order), refund.amount())),
+                    purpose);
+        } else {
+            withdraw(order, -refund.amount(), purpose);
+        }
         PaymentStanding before = state.books.standing(payment);
         List<PaymentStanding.Share> shares = new ArrayList<>();
         for (int i = 0; i < payment.orders().size(); i++) {
@@ -107,21 +121,23 @@ put(standing(), standing().with(standing().debts().plusFailed(payment.orders().i
     }
 
     /** Takes a refund from the debt to the buyer, and the rest from the order. */
-public void refund(Order order, long amount, Purpose purpose) {
-PaymentStanding before = standing();
-int index = payment().orders().indexOf(order);
-long owed = Math.min(amount, before.owed(index));
-if (owed > 0) {
-long own = Math.min(owed, before.debts().failedOf(index));
-put(before, before.plus(own - owed, 0).with(before.debts().plusFailed(index, -own)), purpose.with(order));
-}
-withdraw(order, amount - owed, purpose);
-}
+    public void refund(Order order, long amount, Purpose purpose) {
+        PaymentStanding before = standing();
+        int index = payment().orders().indexOf(order);
+        long owed = Math.min(amount, before.owed(index));
+        if (owed > 0) {
+            long own = Math.min(owed, before.debts().failedOf(index));
+            put(before, before.plus(own - owed, 0).with(before.debts().plusFailed(index, -own)), purpose.with(order));
+        }
+        withdraw(order, amount - owed, purpose);
+    }
 
-/** Changes the sum of the refunds to accounts of the wallet. */
-public void credit(long more) { state.books.payments.put(standing().with(standing().debts().plusCredited(more))); }
+    /** Changes the sum of the refunds to accounts of the wallet. */
+    public void credit(long more) {
+        state.books.payments.put(standing().with(standing().debts().plusCredited(more)));
+    }
 
-/** Changes the failed refunds that name no order. */
+    /** Changes the failed refunds that name no order. */
     public void owe(long more, Purpose purpose) {
         PaymentStanding before = standing();
         put(before, before.plus(more, 0), purpose);
@@ -168,9 +184,9 @@ public void credit(long more) { state.books.payments.put(standing().with(standin
     }
 
     private void put(PaymentStanding before, PaymentStanding changed, Purpose purpose) {
-long unassigned = changed.debts().unassigned();
-long owed = Math.max(0, Math.min(changed.failedRefunds(), changed.surplus() + unassigned));
-PaymentStanding after = changed.with(changed.debts().with(state.serials.isRevised() ? owed : 0, unassigned));
+        long unassigned = changed.debts().unassigned();
+        long owed = Math.max(0, Math.min(changed.failedRefunds(), changed.surplus() + unassigned));
+        PaymentStanding after = changed.with(changed.debts().with(state.serials.isRevised() ? owed : 0, unassigned));
         state.books.payments.put(after);
         Denomination money = payment().money();
         state.ledger
@@ -178,14 +194,20 @@ PaymentStanding after = changed.with(changed.debts().with(state.serials.isRevise
                 .move(
                         Ledger.PROVIDER + money.code(),
                         Ledger.UNALLOCATED + money.code(),
-                        after.unallocated() - before.unallocated()).move(Ledger.PROVIDER + money.code(), Ledger.OWED + money.code(), after.debts().owed() - before.debts().owed());
+                        after.unallocated() - before.unallocated())
+                .move(
+                        Ledger.PROVIDER + money.code(),
+                        Ledger.OWED + money.code(),
+                        after.debts().owed() - before.debts().owed());
     }
 
     private Payment payment() {
         return state.payment(id);
     }
 
-    private PaymentStanding standing() { return state.books.standing(payment()); }
+    private PaymentStanding standing() {
+        return state.books.standing(payment());
+    }
 
     /**
      * Moves money from an order to the provider, or back if {@code amount} is negative. After

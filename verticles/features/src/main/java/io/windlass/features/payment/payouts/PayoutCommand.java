@@ -1,15 +1,15 @@
 package io.windlass.features.payment.payouts;
 
-import io.windlass.features.payment.state.PayoutSchedule;
-import io.windlass.kernel.answer.Rejected;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.PayoutSchedule;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeTransfer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
@@ -58,8 +58,13 @@ public sealed interface PayoutCommand extends PaymentCommand {
             if (!(outcome instanceof Outcome.Logged<Payments> begun)) {
                 return outcome;
             }
-            if (!isManual && begun.events().get(0) instanceof PayoutEvent.PayoutBegun payout && payout.amount() > state.books.free(seller.get(), psp)) { return Outcome.refused(PaymentRejection.CLAIM_UNASSIGNED); }
-return isTransfer && StripeTransfer.destination(state, seller.get().id())
+            if (!isManual
+                    && begun.events().get(0) instanceof PayoutEvent.PayoutBegun payout
+                    && payout.amount() > state.books.free(seller.get(), psp)) {
+                return Outcome.refused(PaymentRejection.CLAIM_UNASSIGNED);
+            }
+            return isTransfer
+                            && StripeTransfer.destination(state, seller.get().id())
                                     .isEmpty()
                     ? Outcome.refused(PaymentRejection.SELLER_HAS_NO_ACCOUNT)
                     : new Outcome.Logged<>(List.of(
@@ -158,24 +163,36 @@ return isTransfer && StripeTransfer.destination(state, seller.get().id())
         }
     }
 
-/** Pays out the money that a seller's schedule has made due. Sent by the node. */
-@Message(value = 0x0745, format = 4)
-record RunSchedule(Seller.Id id, Psp ofNode) implements PayoutCommand {
-@Override public Outcome<Payments> decide(Payments state, Moment moment) {
-long now = moment.timeNanos();
-Optional<Seller> seller = state.sellers.find(id);
-Optional<PayoutSchedule> due = seller.flatMap(Seller::schedule).filter(one -> one.nextNanos() <= now);
-// The id has the time, because sequences repeat after a restore.
-Payout.Id payout = new Payout.Id(id.tenant(), "scheduled-" + id.sellerId() + "-" + Long.toString(now, Character.MAX_RADIX));
-if (due.isEmpty() || state.payouts.contains(payout)) { return PaymentCommand.nothing(); }
-Psp psp = state.stripe.psp(id.tenant(), ofNode);
-long free = state.books.free(seller.get(), psp == Psp.NONE ? state.books.main(id.tenant()) : psp);
-long amount = Math.min(Seller.AMOUNT_MAX, free - due.get().delayedAt(now));
-PayoutEvent ran = new PayoutEvent.ScheduleRan(this, Optional.empty());
-if (amount <= 0) { return Outcome.logged(ran); }
-Outcome<Payments> outcome = new RequestPayout(payout, id.sellerId(), seller.get().money().format(amount), ofNode, false).decide(state, moment);
-if (outcome instanceof Outcome.Answered<Payments> answered && answered.answer() instanceof Rejected rejected) {
-return Outcome.logged(new PayoutEvent.ScheduleRan(this, Optional.of(rejected.rejection().code()))); }
-return outcome instanceof Outcome.Logged<Payments> logged ? logged.behind(ran) : outcome;
-} }
+    /** Pays out the money that a seller's schedule has made due. Sent by the node. */
+    @Message(value = 0x0745, format = 4)
+    record RunSchedule(Seller.Id id, Psp ofNode) implements PayoutCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            long now = moment.timeNanos();
+            Optional<Seller> seller = state.sellers.find(id);
+            Optional<PayoutSchedule> due = seller.flatMap(Seller::schedule).filter(one -> one.nextNanos() <= now);
+            // The id has the time, because sequences repeat after a restore.
+            Payout.Id payout = new Payout.Id(
+                    id.tenant(), "scheduled-" + id.sellerId() + "-" + Long.toString(now, Character.MAX_RADIX));
+            if (due.isEmpty() || state.payouts.contains(payout)) {
+                return PaymentCommand.nothing();
+            }
+            Psp psp = state.stripe.psp(id.tenant(), ofNode);
+            long free = state.books.free(seller.get(), psp == Psp.NONE ? state.books.main(id.tenant()) : psp);
+            long amount = Math.min(Seller.AMOUNT_MAX, free - due.get().delayedAt(now));
+            PayoutEvent ran = new PayoutEvent.ScheduleRan(this, Optional.empty());
+            if (amount <= 0) {
+                return Outcome.logged(ran);
+            }
+            Outcome<Payments> outcome = new RequestPayout(
+                            payout, id.sellerId(), seller.get().money().format(amount), ofNode, false)
+                    .decide(state, moment);
+            if (outcome instanceof Outcome.Answered<Payments> answered
+                    && answered.answer() instanceof Rejected rejected) {
+                return Outcome.logged(new PayoutEvent.ScheduleRan(
+                        this, Optional.of(rejected.rejection().code())));
+            }
+            return outcome instanceof Outcome.Logged<Payments> logged ? logged.behind(ran) : outcome;
+        }
+    }
 }

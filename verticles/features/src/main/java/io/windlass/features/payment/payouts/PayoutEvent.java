@@ -1,16 +1,16 @@
 package io.windlass.features.payment.payouts;
 
-import java.util.Optional;
-import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /** Events of payouts. */
 public sealed interface PayoutEvent extends PaymentEvent {
@@ -117,10 +117,13 @@ public sealed interface PayoutEvent extends PaymentEvent {
         }
     }
 
-/** A schedule has run; the next events begin its payout, if it has one. */
-@Message(value = 0x07C6, format = 4)
-record ScheduleRan(PayoutCommand.RunSchedule cause, Optional<String> refusal) implements PayoutEvent {
-@Override public void evolve(Payments state, Moment moment) {
-Seller seller = state.sellers.find(cause.id()).orElseThrow();
-state.sellers.put(seller.with(seller.schedule().map(one -> one.ran(refusal, moment.timeNanos())))); } }
+    /** A schedule has run; the next events begin its payout, if it has one. */
+    @Message(value = 0x07C6, format = 4)
+    record ScheduleRan(PayoutCommand.RunSchedule cause, Optional<String> refusal) implements PayoutEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Seller seller = state.sellers.find(cause.id()).orElseThrow();
+            state.sellers.put(seller.with(seller.schedule().map(one -> one.ran(refusal, moment.timeNanos()))));
+        }
+    }
 }

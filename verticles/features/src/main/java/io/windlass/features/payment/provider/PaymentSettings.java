@@ -26,7 +26,8 @@ public record PaymentSettings(
         Stripe stripe,
         Optional<LocalTime> nightly,
         Entropy entropy,
-        boolean hasSandbox, boolean isPrompt) {
+        boolean hasSandbox,
+        boolean isPrompt) {
     /** Settings with the sandbox as the default. */
     public PaymentSettings(
             Supplier<String> origin,
@@ -41,16 +42,18 @@ public record PaymentSettings(
     /** The longest return URL. */
     public static final int URL_CHARS_MAX = 500;
 
-    private static final String AFTER_SCHEME = "://[A-Za-z0-9._\\[\\]:-]+([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
+    private static final String AFTER_SCHEME =
+            "://[A-Za-z0-9._\\[\\]:-]+([/?#][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@#-]*)?$";
 
-/** The pattern of a web address. */
-public static final String URL_PATTERN = "^https?" + AFTER_SCHEME;
+    /** The pattern of a web address. */
+    public static final String URL_PATTERN = "^https?" + AFTER_SCHEME;
 
-/** The pattern of a return URL. It may open an app, but its scheme never ends as {@code javascript} does. */
-public static final String RETURN_PATTERN = "^[a-z][a-z0-9+.-]*([a-su-z0-9]|[a-oq-z0-9]t|[a-hj-z0-9]pt|[a-qs-z0-9]ipt)" + AFTER_SCHEME;
+    /** The pattern of a return URL. It may open an app, but its scheme never ends as {@code javascript} does. */
+    public static final String RETURN_PATTERN =
+            "^[a-z][a-z0-9+.-]*([a-su-z0-9]|[a-oq-z0-9]t|[a-hj-z0-9]pt|[a-qs-z0-9]ipt)" + AFTER_SCHEME;
 
-/** Ends the secret of a checkout that was opened with {@link #isPrompt}. */
-public static final String PROMPT = "!";
+    /** Ends the secret of a checkout that was opened with {@link #isPrompt}. */
+    public static final String PROMPT = "!";
 
     /** The path that the sandbox posts to. */
     public static final String WEBHOOKS = "/v1/psp/sandbox/webhooks";

@@ -1,10 +1,10 @@
 package io.windlass.features.payment.reconciliation;
 
-import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Correction;
+import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.state.FinishedRows;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
@@ -91,7 +91,10 @@ final class ExpectedBalances {
 
     /** Keeps only the few standings that change a position. */
     private void keep(PaymentStanding standing) {
-        if (standing.id().tenant() == tenant && (standing.accounts().isApart() || standing.unallocated() != 0 || !standing.debts().equals(Debts.NONE))) {
+        if (standing.id().tenant() == tenant
+                && (standing.accounts().isApart()
+                        || standing.unallocated() != 0
+                        || !standing.debts().equals(Debts.NONE))) {
             payments.put(standing.id(), standing);
         }
     }

@@ -1,20 +1,20 @@
 package io.windlass.features.payment.refunds;
 
-import io.windlass.features.payment.state.PaymentStanding;
-import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Claims;
-import io.windlass.features.wallet.orders.AmountType;
-import java.util.Optional;
-import io.windlass.kernel.field.Read;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
 
 /** Commands of refunds. */
 public sealed interface RefundCommand extends PaymentCommand {
@@ -43,39 +43,73 @@ public sealed interface RefundCommand extends PaymentCommand {
         }
     }
 
-/**
- * Refunds an order to an account of the wallet.
- *
- * @param partition that of the account; 0 for the partition of the payments
- */
-@Message(value = 0x073C, format = 4)
-record RefundToAccount(RefundOrder refund, String account, int partition) implements RefundCommand {
-@Override public Outcome<Payments> decide(Payments state, Moment moment) {
-int tenant = refund.id().tenant();
-return refund.decide(state, Optional.of(account), units -> state.books.main(tenant).isLive()
-&& !state.books.standing(state.payment(new Payment.Id(tenant, refund.paymentId()))).psp().isLive()
-? Outcome.refused(PaymentRejection.REFUND_OF_TEST_MONEY) : Outcome.logged(new RefundEvent.RefundedToAccount(this, units)));
-} }
+    /**
+     * Refunds an order to an account of the wallet.
+     *
+     * @param partition that of the account; 0 for the partition of the payments
+     */
+    @Message(value = 0x073C, format = 4)
+    record RefundToAccount(RefundOrder refund, String account, int partition) implements RefundCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            int tenant = refund.id().tenant();
+            return refund.decide(
+                    state,
+                    Optional.of(account),
+                    units -> state.books.main(tenant).isLive()
+                                    && !state.books
+                                            .standing(state.payment(new Payment.Id(tenant, refund.paymentId())))
+                                            .psp()
+                                            .isLive()
+                            ? Outcome.refused(PaymentRejection.REFUND_OF_TEST_MONEY)
+                            : Outcome.logged(new RefundEvent.RefundedToAccount(this, units)));
+        }
+    }
 
-/** Sets the share of an order in the money that the provider has taken from its payment. */
-@Message(value = 0x073F, format = 4)
-record AssignClaim(Payment.Id id,
-@Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
-@Property(value = "The kind of claim.", example = "disputed") Claims.Kind claim,
-@Property(value = "The order's whole share in this kind.", example = "10.00", type = AmountType.class) String amount) implements RefundCommand {
-@Override public Outcome<Payments> decide(Payments state, Moment moment) {
-Optional<Payment> payment = state.payments.find(id);
-int index = payment.map(one -> one.orderIds().indexOf(orderId)).orElse(-1);
-if (index < 0) { return Outcome.refused(payment.isEmpty() ? PaymentRejection.PAYMENT_NOT_FOUND : PaymentRejection.ORDER_NOT_FOUND); }
-if (!payment.get().isPaid()) { return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID); }
-Read<Long> read = payment.get().money().units("amount", amount);
-if (read instanceof Read.Bad<Long> bad) { return Outcome.answered(bad.why()); }
-long units = ((Read.Good<Long>) read).value();
-PaymentStanding standing = state.books.standing(payment.get());
-int kind = claim.index();
-long share = standing.share(index).claims().kinds()[kind];
-long unborne = standing.claims().kinds()[kind] - standing.borne().kinds()[kind];
-if (units == share) { return PaymentCommand.done(state.shown(payment.get(), moment.position())); }
-return units > share + Math.min(unborne, payment.get().orders().get(index).left()) ? Outcome.refused(PaymentRejection.SHARE_TOO_LARGE) : Outcome.logged(new RefundEvent.ClaimAssigned(this, index, units));
-} }
+    /** Sets the share of an order in the money that the provider has taken from its payment. */
+    @Message(value = 0x073F, format = 4)
+    record AssignClaim(
+            Payment.Id id,
+
+            @Property(value = "The order.", example = "o-1", code = "invalid-id")
+            String orderId,
+
+            @Property(value = "The kind of claim.", example = "disputed")
+            Claims.Kind claim,
+
+            @Property(value = "The order's whole share in this kind.", example = "10.00", type = AmountType.class)
+            String amount)
+            implements RefundCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<Payment> payment = state.payments.find(id);
+            int index = payment.map(one -> one.orderIds().indexOf(orderId)).orElse(-1);
+            if (index < 0) {
+                return Outcome.refused(
+                        payment.isEmpty() ? PaymentRejection.PAYMENT_NOT_FOUND : PaymentRejection.ORDER_NOT_FOUND);
+            }
+            if (!payment.get().isPaid()) {
+                return Outcome.refused(PaymentRejection.PAYMENT_NOT_PAID);
+            }
+            Read<Long> read = payment.get().money().units("amount", amount);
+            if (read instanceof Read.Bad<Long> bad) {
+                return Outcome.answered(bad.why());
+            }
+            long units = ((Read.Good<Long>) read).value();
+            PaymentStanding standing = state.books.standing(payment.get());
+            int kind = claim.index();
+            long share = standing.share(index).claims().kinds()[kind];
+            long unborne = standing.claims().kinds()[kind] - standing.borne().kinds()[kind];
+            if (units == share) {
+                return PaymentCommand.done(state.shown(payment.get(), moment.position()));
+            }
+            return units
+                            > share
+                                    + Math.min(
+                                            unborne,
+                                            payment.get().orders().get(index).left())
+                    ? Outcome.refused(PaymentRejection.SHARE_TOO_LARGE)
+                    : Outcome.logged(new RefundEvent.ClaimAssigned(this, index, units));
+        }
+    }
 }

@@ -1,19 +1,19 @@
 package io.windlass.features.payment.refunds;
 
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.payment.state.Purpose;
-import java.util.Optional;
 import io.windlass.features.payment.claims.Claiming;
-import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeSession.Refunding;
+import io.windlass.features.payment.state.WebhookEvents;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 
 /** Events of refunds. */
 public sealed interface RefundEvent extends PaymentEvent {
@@ -77,23 +77,38 @@ public sealed interface RefundEvent extends PaymentEvent {
         }
     }
 
-/** A refund of {@code amount} minor units was booked, and ordered from the wallet. */
-@Message(value = 0x07BD, format = 4)
-record RefundedToAccount(RefundCommand.RefundToAccount cause, long amount) implements RefundEvent {
-@Override public void evolve(Payments state, Moment moment) {
-int partition = cause.partition() == 0 ? moment.partition() : cause.partition();
-new Refunds(state, moment).beginTo(refund(), new TransferOrder.Party(cause.account(), partition)); }
+    /** A refund of {@code amount} minor units was booked, and ordered from the wallet. */
+    @Message(value = 0x07BD, format = 4)
+    record RefundedToAccount(RefundCommand.RefundToAccount cause, long amount) implements RefundEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            int partition = cause.partition() == 0 ? moment.partition() : cause.partition();
+            new Refunds(state, moment).beginTo(refund(), new TransferOrder.Party(cause.account(), partition));
+        }
 
-private Refund refund() { return new OrderRefunded(cause.refund(), amount).refund().to(Optional.of(cause.account())); }
+        private Refund refund() {
+            return new OrderRefunded(cause.refund(), amount).refund().to(Optional.of(cause.account()));
+        }
 
-@Override public Answer answer(Payments state, Moment moment) { return Answer.created(refund().shown(state)); } }
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.created(refund().shown(state));
+        }
+    }
 
-/** The order at {@code index} bears {@code amount} minor units of a claim. */
-@Message(value = 0x07C0, format = 4)
-record ClaimAssigned(RefundCommand.AssignClaim cause, int index, long amount) implements RefundEvent {
-@Override public void evolve(Payments state, Moment moment) {
-new Claiming(state, cause.id(), moment).assign(index, cause.claim(), amount, Purpose.of("assignment", state.payment(cause.id())));
-state.announce(cause.id().tenant(), cause.id().paymentId(), WebhookEvents.PAYMENT_CORRECTED, moment); }
+    /** The order at {@code index} bears {@code amount} minor units of a claim. */
+    @Message(value = 0x07C0, format = 4)
+    record ClaimAssigned(RefundCommand.AssignClaim cause, int index, long amount) implements RefundEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new Claiming(state, cause.id(), moment)
+                    .assign(index, cause.claim(), amount, Purpose.of("assignment", state.payment(cause.id())));
+            state.announce(cause.id().tenant(), cause.id().paymentId(), WebhookEvents.PAYMENT_CORRECTED, moment);
+        }
 
-@Override public Answer answer(Payments state, Moment moment) { return Answer.done(state.shown(state.payment(cause.id()), moment.position())); } }
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(state.shown(state.payment(cause.id()), moment.position()));
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.refunds;
 
-import java.util.function.LongFunction;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
@@ -17,6 +16,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Refunds an order, or a part of it. */
 @Message(value = 0x0707, format = 2)
@@ -33,10 +33,12 @@ public record RefundOrder(
         String amount)
         implements PaymentCommand {
     @Override
-    public Outcome<Payments> decide(Payments state, Moment moment) { return decide(state, Optional.empty(), units -> Outcome.logged(new RefundEvent.OrderRefunded(this, units))); }
+    public Outcome<Payments> decide(Payments state, Moment moment) {
+        return decide(state, Optional.empty(), units -> Outcome.logged(new RefundEvent.OrderRefunded(this, units)));
+    }
 
-/** {@code accepted} makes the outcome of a new refund from its minor units. */
-Outcome<Payments> decide(Payments state, Optional<String> toAccount, LongFunction<Outcome<Payments>> accepted) {
+    /** {@code accepted} makes the outcome of a new refund from its minor units. */
+    Outcome<Payments> decide(Payments state, Optional<String> toAccount, LongFunction<Outcome<Payments>> accepted) {
         Optional<Payment> payment = state.payments.find(new Payment.Id(id.tenant(), paymentId));
         if (payment.isEmpty()) {
             return Outcome.refused(PaymentRejection.PAYMENT_NOT_FOUND);
@@ -54,7 +56,8 @@ Outcome<Payments> decide(Payments state, Optional<String> toAccount, LongFunctio
         Optional<Refund> before = state.refunds.find(id);
         if (before.isPresent()) {
             Refund first = before.get();
-            return refund.equals(new Refund(id, first.paymentId(), first.orderIn(payment.get()), first.amount(), first.toAccount()))
+            return refund.equals(new Refund(
+                            id, first.paymentId(), first.orderIn(payment.get()), first.amount(), first.toAccount()))
                     ? repeated(state, refund)
                     : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
         }
@@ -67,15 +70,20 @@ Outcome<Payments> decide(Payments state, Optional<String> toAccount, LongFunctio
     private static Optional<PaymentRejection> refusal(
             PaymentStanding standing, Payment payment, Order order, long units) {
         int index = payment.orders().indexOf(order);
-long left = standing.refundable(payment, index);
-if (!payment.isPaid() && left <= 0) {
+        long left = standing.refundable(payment, index);
+        if (!payment.isPaid() && left <= 0) {
             return Optional.of(PaymentRejection.PAYMENT_NOT_PAID);
         }
         if (units <= left) {
             return Optional.empty();
         }
-        if (standing.debts().unassigned() > 0 && units <= order.left() + standing.owed(index)) { return Optional.of(PaymentRejection.CLAIM_UNASSIGNED); }
-long disputed = standing.share(index).claims().disputed() + Math.min(standing.debts().failedOf(index), standing.claims().disputed() - standing.borne().disputed());
+        if (standing.debts().unassigned() > 0 && units <= order.left() + standing.owed(index)) {
+            return Optional.of(PaymentRejection.CLAIM_UNASSIGNED);
+        }
+        long disputed = standing.share(index).claims().disputed()
+                + Math.min(
+                        standing.debts().failedOf(index),
+                        standing.claims().disputed() - standing.borne().disputed());
         return Optional.of(
                 units <= left + disputed ? PaymentRejection.PAYMENT_DISPUTED : PaymentRejection.REFUND_TOO_LARGE);
     }

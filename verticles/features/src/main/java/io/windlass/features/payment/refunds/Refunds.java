@@ -1,6 +1,5 @@
 package io.windlass.features.payment.refunds;
 
-import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.features.payment.claims.Adjustments;
 import io.windlass.features.payment.claims.Claiming;
 import io.windlass.features.payment.provider.StripeRequest;
@@ -17,6 +16,7 @@ import io.windlass.features.payment.state.SandboxCharge;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.WebhookEvents;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
@@ -65,13 +65,15 @@ public record Refunds(Payments state, Moment moment) {
     }
 
     /** The entry of a refund to an account has no amount, since the provider never sees it. */
-private SettlementItem record(Refund refund) {
+    private SettlementItem record(Refund refund) {
         state.refunds.put(refund);
         SettlementItem settled = SettlementItem.of(
                 refund.id().tenant(),
                 SettlementItem.Kind.REFUND,
                 refund.id().refundId(),
-                state.payment(refund.payment()).money(), refund.toAccount().isPresent() ? 0 : refund.amount(), moment.timeNanos());
+                state.payment(refund.payment()).money(),
+                refund.toAccount().isPresent() ? 0 : refund.amount(),
+                moment.timeNanos());
         state.ours.put(settled);
         return settled;
     }
@@ -142,7 +144,8 @@ private SettlementItem record(Refund refund) {
     private Refund adopt(Payment payment, ProviderReport report) {
         Refund refund =
                 new Refund(freeId(payment, report.providerId()), payment.id().paymentId(), "", report.amount());
-        new Adjustments(state, moment).release(record(refund)); if (report.refundStatus() == RefundStanding.Status.FAILED && !state.serials.isRevised()) {
+        new Adjustments(state, moment).release(record(refund));
+        if (report.refundStatus() == RefundStanding.Status.FAILED && !state.serials.isRevised()) {
             state.books.refunds.put(new RefundStanding(
                     refund.id(),
                     RefundStanding.Origin.PROVIDER,
@@ -190,15 +193,17 @@ private SettlementItem record(Refund refund) {
         Claiming claiming = new Claiming(state, refund.payment(), moment);
         Purpose purpose = refund.purpose("failed refund");
         refund.toAccount().ifPresent(any -> claiming.credit(-refund.amount()));
-if (before.origin() == RefundStanding.Origin.REQUEST) { claiming.restore(refund, purpose);
-} else if (before.origin() == RefundStanding.Origin.LATE_CHARGE || state.serials.isRevised()) { claiming.owe(refund.amount(), purpose);
-} else { claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose); }
+        if (before.origin() == RefundStanding.Origin.REQUEST) {
+            claiming.restore(refund, purpose);
+        } else if (before.origin() == RefundStanding.Origin.LATE_CHARGE || state.serials.isRevised()) {
+            claiming.owe(refund.amount(), purpose);
+        } else {
+            claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose);
+        }
         claiming.note("refund " + refund.id().refundId() + " failed: " + reason);
         state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_FAILED, moment);
         tell(refund, PaymentOutcome.News.REFUND_FAILED);
     }
-
-    
 
     /** A late charge belongs to an attempt that its orderer has given up. */
     private void tell(Refund refund, PaymentOutcome.News news) {
@@ -208,26 +213,31 @@ if (before.origin() == RefundStanding.Origin.REQUEST) { claiming.restore(refund,
     }
 
     /** Refunds a part of an order, or of a late charge whose refund has failed. */
-    public void begin(Refund refund) { request(refund, withdraw(refund)); }
+    public void begin(Refund refund) {
+        request(refund, withdraw(refund));
+    }
 
-/** The same into an account of the wallet. Called by events of format 4 only. */
-public void beginTo(Refund refund, TransferOrder.Party account) {
-Payment payment = state.payment(refund.payment());
-state.books.refunds.put(RefundStanding.of(refund.id(), withdraw(refund), RefundStanding.Status.PENDING));
-record(refund.to(Optional.of(account.accountId())));
-new Claiming(state, payment.id(), moment).credit(refund.amount());
-state.ledger.entry(state.books.standing(payment).accounts(), payment.money(), refund.purpose("refund"), moment).credit(refund, account);
-tell(refund, PaymentOutcome.News.REFUND_PENDING);
-}
+    /** The same into an account of the wallet. Called by events of format 4 only. */
+    public void beginTo(Refund refund, TransferOrder.Party account) {
+        Payment payment = state.payment(refund.payment());
+        state.books.refunds.put(RefundStanding.of(refund.id(), withdraw(refund), RefundStanding.Status.PENDING));
+        record(refund.to(Optional.of(account.accountId())));
+        new Claiming(state, payment.id(), moment).credit(refund.amount());
+        state.ledger
+                .entry(state.books.standing(payment).accounts(), payment.money(), refund.purpose("refund"), moment)
+                .credit(refund, account);
+        tell(refund, PaymentOutcome.News.REFUND_PENDING);
+    }
 
-private RefundStanding.Origin withdraw(Refund refund) {
+    private RefundStanding.Origin withdraw(Refund refund) {
         Payment payment = state.payment(refund.payment());
         Claiming claiming = new Claiming(state, payment.id(), moment);
         if (payment.isPaid()) {
             claiming.refund(payment.order(refund.orderId()).orElseThrow(), refund.amount(), refund.purpose("refund"));
-            return RefundStanding.Origin.REQUEST; }
-            claiming.owe(-refund.amount(), refund.purpose("refund"));
-            return RefundStanding.Origin.LATE_CHARGE;
+            return RefundStanding.Origin.REQUEST;
+        }
+        claiming.owe(-refund.amount(), refund.purpose("refund"));
+        return RefundStanding.Origin.LATE_CHARGE;
     }
 
     /** Returns {@code wanted}, with a suffix if a client has used that refund id. */

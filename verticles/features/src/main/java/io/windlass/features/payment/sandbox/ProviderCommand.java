@@ -1,7 +1,7 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.provider.Psp;
 import io.windlass.base.wire.Hmac;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentCommand;

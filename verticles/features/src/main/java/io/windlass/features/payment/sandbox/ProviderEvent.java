@@ -1,7 +1,7 @@
 package io.windlass.features.payment.sandbox;
 
-import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.charges.Income;
+import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
@@ -44,9 +44,11 @@ public sealed interface ProviderEvent extends PaymentEvent {
                     payment.money(),
                     payment.amount(),
                     now));
-            if (!isSilent && state.serials.isRevised() && payment.checkout().secret().endsWith(PaymentSettings.PROMPT)) {
-new Income(state, state.payment(payment.id()), moment).take("paid");
-} else if (!isSilent) {
+            if (!isSilent
+                    && state.serials.isRevised()
+                    && payment.checkout().secret().endsWith(PaymentSettings.PROMPT)) {
+                new Income(state, state.payment(payment.id()), moment).take("paid");
+            } else if (!isSilent) {
                 tell(state, 1, payment.id(), "payment.processing", moment);
                 tell(state, 2, payment.id(), ProviderCommand.PAID, moment);
             }

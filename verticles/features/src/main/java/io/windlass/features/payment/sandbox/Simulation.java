@@ -226,6 +226,7 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
     private Optional<Refund> refund() {
         return wish.refundId()
                 .flatMap(id -> state.refunds.find(new Refund.Id(payment.id().tenant(), id)))
-                .filter(refund -> refund.payment().equals(payment.id()) && refund.toAccount().isEmpty());
+                .filter(refund -> refund.payment().equals(payment.id())
+                        && refund.toAccount().isEmpty());
     }
 }

@@ -1,16 +1,16 @@
 package io.windlass.features.payment.sellers;
 
-import io.windlass.features.payment.state.PayoutSchedule;
-import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.PayoutSchedule;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.AddsRows;
@@ -95,20 +95,38 @@ public sealed interface SellerCommand extends PaymentCommand {
         }
     }
 
-/** Replaces the schedule of a seller's payouts. */
-@Message(value = 0x0742, format = 4)
-record SchedulePayouts(Seller.Id id, PayoutSchedule.Timing timing) implements SellerCommand, Edit<Payments> {
-@Override public Optional<Document> edited(Payments state) { return Seller.find(state, id); }
+    /** Replaces the schedule of a seller's payouts. */
+    @Message(value = 0x0742, format = 4)
+    record SchedulePayouts(Seller.Id id, PayoutSchedule.Timing timing) implements SellerCommand, Edit<Payments> {
+        @Override
+        public Optional<Document> edited(Payments state) {
+            return Seller.find(state, id);
+        }
 
-@Override public Outcome<Payments> decide(Payments state, Moment moment) {
-int anchorMax = timing.interval().anchorMax;
-if (timing.anchor() > anchorMax) { return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "anchor", "anchor must be at most " + anchorMax + " for this interval")); }
-if (wanted().isEmpty() && timing.delayDays() > 0) { return Outcome.answered(new Malformed(FieldType.INVALID_FIELD, "delay_days", "manual payouts take no delay_days")); }
-Optional<Seller> seller = state.sellers.find(id);
-if (seller.isEmpty()) { return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND); }
-return seller.get().schedule().map(PayoutSchedule::timing).equals(wanted()) ? PaymentCommand.done(seller.get().shown(state)) : Outcome.logged(new SellerEvent.PayoutsScheduled(this));
-}
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            int anchorMax = timing.interval().anchorMax;
+            if (timing.anchor() > anchorMax) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "anchor",
+                        "anchor must be at most " + anchorMax + " for this interval"));
+            }
+            if (wanted().isEmpty() && timing.delayDays() > 0) {
+                return Outcome.answered(
+                        new Malformed(FieldType.INVALID_FIELD, "delay_days", "manual payouts take no delay_days"));
+            }
+            Optional<Seller> seller = state.sellers.find(id);
+            if (seller.isEmpty()) {
+                return Outcome.refused(PaymentRejection.SELLER_NOT_FOUND);
+            }
+            return seller.get().schedule().map(PayoutSchedule::timing).equals(wanted())
+                    ? PaymentCommand.done(seller.get().shown(state))
+                    : Outcome.logged(new SellerEvent.PayoutsScheduled(this));
+        }
 
-Optional<PayoutSchedule.Timing> wanted() { return Optional.of(timing).filter(one -> one.interval() != PayoutSchedule.Interval.MANUAL); }
-}
+        Optional<PayoutSchedule.Timing> wanted() {
+            return Optional.of(timing).filter(one -> one.interval() != PayoutSchedule.Interval.MANUAL);
+        }
+    }
 }

@@ -1,11 +1,9 @@
 package io.windlass.features.payment.sellers;
 
-import io.windlass.features.payment.state.PayoutSchedule;
-import java.util.List;
-import java.util.Optional;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.PayoutSchedule;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.AccountOrder;
@@ -13,6 +11,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Events of sellers. */
@@ -40,13 +40,16 @@ public sealed interface SellerEvent extends PaymentEvent {
                 state.sellers.put(seller);
             } else {
                 Seller before = state.sellers.find(cause.id()).orElseThrow();
-                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut()).with(before.schedule()));
+                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut())
+                        .with(before.schedule()));
             }
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            Seller.Shown shown = cause.seller().with(state.sellers.find(cause.id()).flatMap(Seller::schedule)).shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
+            Seller.Shown shown = cause.seller()
+                    .with(state.sellers.find(cause.id()).flatMap(Seller::schedule))
+                    .shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
             return isNew ? Answer.created(shown) : Answer.done(shown);
         }
     }
@@ -72,13 +75,22 @@ public sealed interface SellerEvent extends PaymentEvent {
         }
     }
 
-/** A seller has another schedule. Earlier deliveries keep their delay. */
-@Message(value = 0x07C3, format = 4)
-record PayoutsScheduled(SellerCommand.SchedulePayouts cause) implements SellerEvent {
-@Override public void evolve(Payments state, Moment moment) {
-Seller seller = state.sellers.find(cause.id()).orElseThrow();
-List<PayoutSchedule.Delayed> delayed = seller.schedule().map(PayoutSchedule::delayed).orElse(List.of());
-state.sellers.put(seller.with(cause.wanted().map(timing -> new PayoutSchedule(timing, timing.after(moment.timeNanos()), delayed, Optional.empty())))); }
+    /** A seller has another schedule. Earlier deliveries keep their delay. */
+    @Message(value = 0x07C3, format = 4)
+    record PayoutsScheduled(SellerCommand.SchedulePayouts cause) implements SellerEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Seller seller = state.sellers.find(cause.id()).orElseThrow();
+            List<PayoutSchedule.Delayed> delayed =
+                    seller.schedule().map(PayoutSchedule::delayed).orElse(List.of());
+            state.sellers.put(seller.with(cause.wanted()
+                    .map(timing ->
+                            new PayoutSchedule(timing, timing.after(moment.timeNanos()), delayed, Optional.empty()))));
+        }
 
-@Override public Answer answer(Payments state, Moment moment) { return Answer.done(Seller.find(state, cause.id()).orElseThrow()); } }
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(Seller.find(state, cause.id()).orElseThrow());
+        }
+    }
 }

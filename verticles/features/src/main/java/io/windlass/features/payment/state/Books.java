@@ -1,6 +1,5 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
@@ -9,6 +8,7 @@ import io.windlass.features.payment.provider.TenantBooks;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
@@ -170,9 +170,11 @@ public final class Books {
     }
 
     /** The payable money of a seller that no unassigned claim holds. */
-public long free(Seller seller, Psp psp) { return at(seller, psp).payable() - balance(seller.id(), psp).held(); }
+    public long free(Seller seller, Psp psp) {
+        return at(seller, psp).payable() - balance(seller.id(), psp).held();
+    }
 
-/** Changes the balances of a seller. Called by events only. */
+    /** Changes the balances of a seller. Called by events only. */
     public void credit(Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
         Seller.Id id = new Seller.Id(accounts.tenant(), sellerId);
         if (accounts.isApart()) {
@@ -201,9 +203,16 @@ public long free(Seller seller, Psp psp) { return at(seller, psp).payable() - ba
      * @param pending in the accounts that are apart, as are {@code payable} and {@code paidOut}
      * @param disputed the sum of open disputes, in either set of accounts
      * @param claimedSequence the last event in which the provider took money from the seller
- * @param held the unassigned claims that the seller may have to bear
- */
-    public record ModeBalance(Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence, @Since(4) long held) {
+     * @param held the unassigned claims that the seller may have to bear
+     */
+    public record ModeBalance(
+            Id id,
+            long pending,
+            long payable,
+            long paidOut,
+            long disputed,
+            long claimedSequence,
+            @Since(4) long held) {
         static final RecordTable<Id, ModeBalance> ROWS =
                 RecordTable.of("seller-mode-balances", Id.class, ModeBalance.class);
 
@@ -212,12 +221,28 @@ public long free(Seller seller, Psp psp) { return at(seller, psp).payable() - ba
 
         ModeBalance plus(long morePending, long morePayable, long morePaidOut) {
             return new ModeBalance(
-                    id, pending + morePending, payable + morePayable, paidOut + morePaidOut, disputed, claimedSequence, held);
+                    id,
+                    pending + morePending,
+                    payable + morePayable,
+                    paidOut + morePaidOut,
+                    disputed,
+                    claimedSequence,
+                    held);
         }
 
         public ModeBalance claimed(long moreDisputed, long sequence) {
-            return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence, held); }
+            return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence, held);
+        }
 
-public ModeBalance plusHeld(long more, Moment moment) { return new ModeBalance(id, pending, payable, paidOut, disputed, more > 0 ? moment.sequence() : claimedSequence, held + more); }
+        public ModeBalance plusHeld(long more, Moment moment) {
+            return new ModeBalance(
+                    id,
+                    pending,
+                    payable,
+                    paidOut,
+                    disputed,
+                    more > 0 ? moment.sequence() : claimedSequence,
+                    held + more);
+        }
     }
 }

@@ -1,8 +1,8 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.StoredCode;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.StoredCode;
 
 /**
  * Money that the provider has taken from a payment without our request, in minor units.
@@ -17,20 +17,26 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
     public static final int KINDS = 4;
 
     /** The kinds of claim, in the order of {@link #kinds}. */
-public enum Kind implements StoredCode {
-/** Refunds at the provider. */
-@Code(1) REFUNDED,
-/** Open disputes. */
-@Code(2) DISPUTED,
-/** Lost disputes. */
-@Code(3) CHARGED_BACK,
-/** Corrections that have lowered the payment. */
-@Code(4) CORRECTION;
+    public enum Kind implements StoredCode {
+        /** Refunds at the provider. */
+        @Code(1)
+        REFUNDED,
+        /** Open disputes. */
+        @Code(2)
+        DISPUTED,
+        /** Lost disputes. */
+        @Code(3)
+        CHARGED_BACK,
+        /** Corrections that have lowered the payment. */
+        @Code(4)
+        CORRECTION;
 
-public int index() { return code() - 1; }
-}
+        public int index() {
+            return code() - 1;
+        }
+    }
 
-/** Claims as clients see them. */
+    /** Claims as clients see them. */
     public record Shown(
             @Property(value = "The amount in open disputes.", example = "0.00")
             String disputed,

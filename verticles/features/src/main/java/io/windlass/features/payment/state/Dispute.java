@@ -146,5 +146,7 @@ public record Dispute(
         return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry);
     }
 
-boolean isUndecided() { return status == Status.INQUIRY || status == Status.OPEN; }
+    boolean isUndecided() {
+        return status == Status.INQUIRY || status == Status.OPEN;
+    }
 }

@@ -56,7 +56,10 @@ public final class FinishedRows {
                 .with(state.books.payouts)
                 .with(state.transfers)
                 .onMove((one, sign) -> add(position(one), sign));
-        archive.add(state.disputes, kept, (one, now) -> one.retry().isOver() && !(one.isUndecided() && state.serials.isRevised()));
+        archive.add(
+                state.disputes,
+                kept,
+                (one, now) -> one.retry().isOver() && !(one.isUndecided() && state.serials.isRevised()));
         archive.add(state.reconciliations.all, kept, (one, now) -> one.retry().isOver())
                 .with(state.reconciliations.kept);
         List.<Records<?, ?>>of(
@@ -68,7 +71,8 @@ public final class FinishedRows {
                         state.risks.velocities)
                 .forEach(table -> archive.add(table, kept, (one, now) -> true));
         archive.add(state.reconciliations.adjustments, kept, (one, now) -> state.serials.isRevised());
-List.of( state.paymentsByStatus,
+        List.of(
+                        state.paymentsByStatus,
                         state.oursByTime,
                         state.sandboxByTime,
                         state.refundsByTime,
@@ -97,7 +101,8 @@ List.of( state.paymentsByStatus,
     /** Until a tenant's books are open for Stripe, its sessions in memory say that they must be. */
     private boolean isFinished(Payment payment) {
         Payment.Id id = payment.id();
-        return !payment.isOpen() && !state.books.standing(payment).debts().isOpen()
+        return !payment.isOpen()
+                && !state.books.standing(payment).debts().isOpen()
                 && payment.retry().isOver()
                 && state.sandboxCharge(id).queued().isEmpty()
                 && state.sessions

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.state;
 
-import java.util.Optional;
 import io.windlass.base.retry.Backoff;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.wallet.orders.AccountOrder;
@@ -14,6 +13,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The accounts of payments in the wallet, and the orders to move money between them.
@@ -46,7 +46,7 @@ public final class Ledger {
     public static final String TRANSFERRED = "transferred:";
     public static final String EXCHANGE = "exchange:";
     public static final String UNALLOCATED = "unallocated:";
-public static final String OWED = "owed:";
+    public static final String OWED = "owed:";
 
     static final List<RowType<?>> TABLES = List.of(Opened.ROWS, Explained.ROWS, QuietOrder.ROWS);
 
@@ -59,7 +59,7 @@ public static final String OWED = "owed:";
     private final Records<PendingTransfer.Id, Explained> purposes;
     private final Channels channels;
     private final Records<QuietOrder.Id, QuietOrder> quiet;
-private final Payments state;
+    private final Payments state;
 
     /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
     public record Opened(Id id, Denomination money) {
@@ -76,16 +76,20 @@ private final Payments state;
     }
 
     /** An attempt that has succeeded if its message is acknowledged before a refusal. */
-record QuietOrder(Id id, PendingTransfer.Id posting, int attempt) {
-static final RecordTable<Id, QuietOrder> ROWS = RecordTable.of("payment-quiet-orders", Id.class, QuietOrder.class);
+    record QuietOrder(Id id, PendingTransfer.Id posting, int attempt) {
+        static final RecordTable<Id, QuietOrder> ROWS =
+                RecordTable.of("payment-quiet-orders", Id.class, QuietOrder.class);
 
-record Id(int to, long number) {}
-}
+        record Id(int to, long number) {}
+    }
 
-Ledger(TableSource source, Payments state) { this.postings = state.postings;
+    Ledger(TableSource source, Payments state) {
+        this.postings = state.postings;
         this.opened = Opened.ROWS.in(source);
         this.purposes = Explained.ROWS.in(source);
-        this.quiet = QuietOrder.ROWS.in(source); this.channels = state.channels(); this.state = state;
+        this.quiet = QuietOrder.ROWS.in(source);
+        this.channels = state.channels();
+        this.state = state;
     }
 
     /** The accounts of a seller and of its currency, without {@link #PREFIX}. */
@@ -144,19 +148,31 @@ Ledger(TableSource source, Payments state) { this.postings = state.postings;
                     openOnce(to);
                     purposes.put(new Explained(id, purpose));
                 }
-                order(id, from, to, amount, Optional.empty()); } }
+                order(id, from, to, amount, Optional.empty());
+            }
+        }
 
-/** Pays a refund out of the provider's account into one of the wallet. */
-public void credit(Refund refund, TransferOrder.Party to) {
-PendingTransfer.Id id = freeId();
-purposes.put(new Explained(id, purpose));
-order(id, accounts.name(PROVIDER + money.code()), "", refund.amount(), Optional.of(new PendingTransfer.Recipient(refund.id().refundId(), to)));
-}
+        /** Pays a refund out of the provider's account into one of the wallet. */
+        public void credit(Refund refund, TransferOrder.Party to) {
+            PendingTransfer.Id id = freeId();
+            purposes.put(new Explained(id, purpose));
+            order(
+                    id,
+                    accounts.name(PROVIDER + money.code()),
+                    "",
+                    refund.amount(),
+                    Optional.of(new PendingTransfer.Recipient(refund.id().refundId(), to)));
+        }
 
-private void order(PendingTransfer.Id id, String from, String to, long amount, Optional<PendingTransfer.Recipient> recipient) {
-Retry none = new Retry(0, moment.timeNanos(), Retry.NEVER);
-send(new PendingTransfer(id, accounts.tenant(), from, to, amount, money, none, recipient), moment);
-}
+        private void order(
+                PendingTransfer.Id id,
+                String from,
+                String to,
+                long amount,
+                Optional<PendingTransfer.Recipient> recipient) {
+            Retry none = new Retry(0, moment.timeNanos(), Retry.NEVER);
+            send(new PendingTransfer(id, accounts.tenant(), from, to, amount, money, none, recipient), moment);
+        }
 
         /** A binary search, since one event may order thousands of transfers. */
         private PendingTransfer.Id freeId() {
@@ -196,25 +212,30 @@ send(new PendingTransfer(id, accounts.tenant(), from, to, amount, money, none, r
         postings.put(posting);
         Purpose purpose = purposes.find(posting.id()).map(Explained::purpose).orElse(Purpose.NONE);
         boolean isQuiet = state.serials.isRevised() && posting.recipient().isEmpty();
-TransferOrder order = new TransferOrder(SETTLE_TRANSFER | (isQuiet ? TransferOrder.QUIET : 0),
-                        posting.id().toString(),
-                        PREFIX + posting.id() + "-" + posting.retry().attempts(),
-                        posting.tenant(),
-                        party(posting.from(), moment),
-                        posting.recipient().map(PendingTransfer.Recipient::account).orElse(party(posting.to(), moment)),
-                        posting.amount(),
-                        posting.money().currency())
-                ;
-order.send(channels, moment, purpose.line(), purpose.labels());
-if (isQuiet) { QuietOrder.Id id = new QuietOrder.Id(order.address(), channels.sent(order.address()));
-quiet.put(new QuietOrder(id, posting.id(), posting.retry().attempts())); }
-}
+        TransferOrder order = new TransferOrder(
+                SETTLE_TRANSFER | (isQuiet ? TransferOrder.QUIET : 0),
+                posting.id().toString(),
+                PREFIX + posting.id() + "-" + posting.retry().attempts(),
+                posting.tenant(),
+                party(posting.from(), moment),
+                posting.recipient().map(PendingTransfer.Recipient::account).orElse(party(posting.to(), moment)),
+                posting.amount(),
+                posting.money().currency());
+        order.send(channels, moment, purpose.line(), purpose.labels());
+        if (isQuiet) {
+            QuietOrder.Id id = new QuietOrder.Id(order.address(), channels.sent(order.address()));
+            quiet.put(new QuietOrder(id, posting.id(), posting.retry().attempts()));
+        }
+    }
 
-void acknowledged(int to, long number, Moment moment) {
-quiet.find(new QuietOrder.Id(to, number)).ifPresent(order -> {
-quiet.remove(order.id);
-postings.find(order.posting).filter(posting -> posting.retry().attempts() == order.attempt).ifPresent(posting -> settle(posting.id(), true, moment));
-}); }
+    void acknowledged(int to, long number, Moment moment) {
+        quiet.find(new QuietOrder.Id(to, number)).ifPresent(order -> {
+            quiet.remove(order.id);
+            postings.find(order.posting)
+                    .filter(posting -> posting.retry().attempts() == order.attempt)
+                    .ifPresent(posting -> settle(posting.id(), true, moment));
+        });
+    }
 
     /** Notes the outcome of an order. */
     public void settle(PendingTransfer.Id id, boolean isDone, Moment moment) {

@@ -1,11 +1,11 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
 
@@ -76,7 +76,9 @@ public record Order(
 
             @Property(value = "The goods in words.", example = "A book", omitted = true)
             Optional<String> description,
-@Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true) Optional<String> owed) {}
+
+            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true)
+            Optional<String> owed) {}
 
     public long left() {
         return amount - refunded;

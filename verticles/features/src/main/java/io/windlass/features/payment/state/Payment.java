@@ -1,12 +1,12 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import java.util.ArrayList;
@@ -27,7 +27,9 @@ public record Payment(
         Status status,
         Checkout checkout,
         @Property(value = "", max = ORDERS_MAX) List<Order> orders,
-        @Property(value = "", max = ATTEMPTS_MAX) List<Attempt> attempts, Retry retry, @Since(4) boolean hasRates) {
+        @Property(value = "", max = ATTEMPTS_MAX) List<Attempt> attempts,
+        Retry retry,
+        @Since(4) boolean hasRates) {
     /** The highest number of orders of a payment. */
     public static final int ORDERS_MAX = 50;
 
@@ -244,6 +246,7 @@ public record Payment(
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(attempt);
         int first = Math.max(0, all.size() - ATTEMPTS_MAX);
-        return new Payment(id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next, hasRates);
+        return new Payment(
+                id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next, hasRates);
     }
 }

@@ -39,9 +39,10 @@ public enum PaymentRejection implements Rejection {
     DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
     SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now"),
     SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments"),
-CLAIM_UNASSIGNED(1_735, 422, Retry.LATER, "A refund or dispute at the provider holds this money: assign it to an order"),
-SHARE_TOO_LARGE(1_738, 422, Retry.NEVER, "The share exceeds the claim, or the rest of the order"),
-REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account");
+    CLAIM_UNASSIGNED(
+            1_735, 422, Retry.LATER, "A refund or dispute at the provider holds this money: assign it to an order"),
+    SHARE_TOO_LARGE(1_738, 422, Retry.NEVER, "The share exceeds the claim, or the rest of the order"),
+    REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account");
 
     private final Terms terms;
 

@@ -1,12 +1,12 @@
 package io.windlass.features.payment.state;
 
-import java.util.stream.IntStream;
-import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The accounts of a payment, and all that its provider has reported since the charge. {@link
@@ -24,7 +24,8 @@ public record PaymentStanding(
         @Property(value = "", max = Payment.ORDERS_MAX) List<Share> shares,
         long unreturned,
         long fee,
-        Failure failure, @Since(4) Debts debts) {
+        Failure failure,
+        @Since(4) Debts debts) {
     public static final RecordTable<Payment.Id, PaymentStanding> ROWS =
             RecordTable.of("payment-standings", Payment.Id.class, PaymentStanding.class);
 
@@ -54,30 +55,46 @@ public record PaymentStanding(
     }
 
     /** The money of the payment that belongs to no order; negative if the provider took more. */
-    public long surplus() { return failedRefunds() - claims.total() + borne().total(); }
+    public long surplus() {
+        return failedRefunds() - claims.total() + borne().total();
+    }
 
-/** The part of the surplus that the buyer is not owed. */
-public long unallocated() { return surplus() - debts.owed(); }
+    /** The part of the surplus that the buyer is not owed. */
+    public long unallocated() {
+        return surplus() - debts.owed();
+    }
 
-/** The failed refunds that were not made again. */
-public long failedRefunds() { return unreturned + debts.failed().stream().mapToLong(Long::longValue).sum(); }
+    /** The failed refunds that were not made again. */
+    public long failedRefunds() {
+        return unreturned + debts.failed().stream().mapToLong(Long::longValue).sum();
+    }
 
-/** The claims that the orders bear. */
-public Claims borne() { return shares.stream().map(Share::claims).reduce(Claims.NONE, Claims::plus); }
+    /** The claims that the orders bear. */
+    public Claims borne() {
+        return shares.stream().map(Share::claims).reduce(Claims.NONE, Claims::plus);
+    }
 
-/** The amount that a refund of an order takes from the debt to the buyer, before it takes from the seller. */
-public long owed(int index) { return partOf(debts.owed(), index); }
+    /** The amount that a refund of an order takes from the debt to the buyer, before it takes from the seller. */
+    public long owed(int index) {
+        return partOf(debts.owed(), index);
+    }
 
-/** The largest refund of an order. Unassigned claims may turn out to be its own. */
-public long refundable(Payment payment, int index) {
-return payment.isPaid() ? owed(index) + Math.max(0, payment.orders().get(index).left() - debts.unassigned()) : surplus(); }
+    /** The largest refund of an order. Unassigned claims may turn out to be its own. */
+    public long refundable(Payment payment, int index) {
+        return payment.isPaid()
+                ? owed(index) + Math.max(0, payment.orders().get(index).left() - debts.unassigned())
+                : surplus();
+    }
 
-/** The part of an order in an amount that is divided among those with failed refunds, from the first on. */
-private long partOf(long amount, int index) {
-long before = IntStream.range(0, index).mapToLong(this::failedOf).sum();
-return Math.max(0, Math.min(amount - before, failedOf(index))); }
+    /** The part of an order in an amount that is divided among those with failed refunds, from the first on. */
+    private long partOf(long amount, int index) {
+        long before = IntStream.range(0, index).mapToLong(this::failedOf).sum();
+        return Math.max(0, Math.min(amount - before, failedOf(index)));
+    }
 
-private long failedOf(int index) { return debts.failedOf(index) + Math.min(unreturned, share(index).claims.refunded()); }
+    private long failedOf(int index) {
+        return debts.failedOf(index) + Math.min(unreturned, share(index).claims.refunded());
+    }
 
     /** The amount that refunds have given back or are giving back. */
     public long refunded(Payment payment) {
@@ -91,7 +108,11 @@ private long failedOf(int index) { return debts.failedOf(index) + Math.min(unret
         long before =
                 payment.orders().stream().limit(index).mapToLong(Order::amount).sum();
         long owed = Math.min(order.amount(), Math.max(0, unreturned - claims.refunded() - before));
-        return order.refunded() - borne.total() + borne.refunded() - owed - partOf(Math.max(debts.owed(), failedRefunds() - claims.refunded() + borne().refunded()), index);
+        return order.refunded()
+                - borne.total()
+                + borne.refunded()
+                - owed
+                - partOf(Math.max(debts.owed(), failedRefunds() - claims.refunded() + borne().refunded()), index);
     }
 
     public PaymentStanding in(Accounts other) {
@@ -103,12 +124,15 @@ private long failedOf(int index) { return debts.failedOf(index) + Math.min(unret
     }
 
     public PaymentStanding plus(long moreUnreturned, long moreFee) {
-        return new PaymentStanding(id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure, debts);
+        return new PaymentStanding(
+                id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure, debts);
     }
 
     public PaymentStanding with(Failure other) {
         return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, other, debts);
     }
 
-public PaymentStanding with(Debts other) { return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, failure, other); }
+    public PaymentStanding with(Debts other) {
+        return new PaymentStanding(id, accounts, claims, shares, unreturned, fee, failure, other);
+    }
 }

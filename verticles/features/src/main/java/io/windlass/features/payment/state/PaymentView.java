@@ -1,12 +1,12 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -31,8 +31,12 @@ public final class PaymentView {
                     type = Labels.LabelsType.class,
                     omitted = true)
             Optional<Labels> metadata,
-@Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true) Optional<String> owed,
-@Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00", omitted = true) Optional<String> unassigned) {
+
+            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true)
+            Optional<String> owed,
+
+            @Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00", omitted = true)
+            Optional<String> unassigned) {
         More withoutMetadata() {
             return new More(psp, claims, providerFee, description, Optional.empty(), owed, unassigned);
         }
@@ -64,7 +68,9 @@ public final class PaymentView {
                 standing.claims().shown(payment.money()),
                 payment.money().format(standing.fee()),
                 details.describe(),
-                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)), unlessZero(payment.money(), standing.debts().owed()), unlessZero(payment.money(), standing.debts().unassigned()));
+                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)),
+                unlessZero(payment.money(), standing.debts().owed()),
+                unlessZero(payment.money(), standing.debts().unassigned()));
     }
 
     /** The order at {@code index} as clients see it. */
@@ -79,7 +85,8 @@ public final class PaymentView {
                 payment.money().format(standing.refunded(payment, index)),
                 payment.money().format(share.failedRefunds()),
                 share.claims().shown(payment.money()),
-                details.describe(index), unlessZero(payment.money(), standing.owed(index)));
+                details.describe(index),
+                unlessZero(payment.money(), standing.owed(index)));
     }
 
     private static Payment.ShownAttempt attempt(Payment.Attempt attempt) {
@@ -91,5 +98,7 @@ public final class PaymentView {
                         : Optional.of(Timestamps.format(attempt.retryAtNanos())));
     }
 
-static Optional<String> unlessZero(Denomination money, long units) { return units == 0 ? Optional.empty() : Optional.of(money.format(units)); }
+    static Optional<String> unlessZero(Denomination money, long units) {
+        return units == 0 ? Optional.empty() : Optional.of(money.format(units));
+    }
 }

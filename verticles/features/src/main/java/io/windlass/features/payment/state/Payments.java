@@ -101,7 +101,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final GroupIndex<Payment> lookUps;
     public final GroupIndex<Payment> paymentsByStatus;
     public final GroupIndex<Seller> sellersByCurrency;
-public final GroupIndex<Seller> sellersByPayout;
+    public final GroupIndex<Seller> sellersByPayout;
     public final SortedRecords<PendingTransfer> postingsByTime;
     public final SortedRecords<Payout> payoutsByTime;
     public final GroupIndex<SettlementItem> oursByTime;
@@ -151,7 +151,7 @@ public final GroupIndex<Seller> sellersByPayout;
         this.sandbox = SettlementItem.SANDBOX.in(source);
         this.reconciliations = new Reconciliations(source);
         this.serials = new Serials(source);
-this.risks = new Risks(source, serials);
+        this.risks = new Risks(source, serials);
         this.transfers = StripeTransfer.ROWS.in(source);
         this.destinations = StripeTransfer.Destination.ROWS.in(source);
         this.transfersByTime = transfers.sortedBy(one -> one.retry().nextNanos());
@@ -167,7 +167,7 @@ this.risks = new Risks(source, serials);
         this.sellersByCurrency = new GroupIndex<>(
                 sellers, one -> one.id().tenant(), one -> one.money().currency());
         this.sellersByPayout = PayoutSchedule.index(sellers);
-this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
+        this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
         this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
         this.oursByTime = new GroupIndex<>(ours, SettlementItem::tenant, SettlementItem::timeNanos);
         this.sandboxByTime = new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
@@ -197,9 +197,12 @@ this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
         return channels;
     }
 
-    @Override public void acknowledged(int to, long number, Moment moment) { ledger.acknowledged(to, number, moment); }
+    @Override
+    public void acknowledged(int to, long number, Moment moment) {
+        ledger.acknowledged(to, number, moment);
+    }
 
-/** A payment that exists. */
+    /** A payment that exists. */
     public Payment payment(Payment.Id id) {
         return payments.find(id).orElseThrow();
     }

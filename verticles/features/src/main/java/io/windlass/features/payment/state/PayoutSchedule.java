@@ -1,16 +1,17 @@
 package io.windlass.features.payment.state;
 
-import java.util.stream.Stream;
-import java.util.List;
+import io.windlass.features.payment.settlement.UtcDay;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.archive.GroupIndex;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import io.windlass.features.payment.settlement.UtcDay;
-import io.windlass.kernel.record.archive.GroupIndex;
-import io.windlass.kernel.record.StoredCode;
-import io.windlass.kernel.record.Property;
-import java.time.LocalDate;
+import java.util.stream.Stream;
+
 /**
  * The automatic payouts of a seller.
  *
@@ -18,66 +19,116 @@ import java.time.LocalDate;
  * @param delayed the deliveries that wait for their day, one sum a day
  * @param refusal the code with which the last run was refused
  */
-public record PayoutSchedule(Timing timing, long nextNanos, @Property(value = "", max = DELAY_DAYS_MAX + 2) List<Delayed> delayed, Optional<String> refusal) {
-private static final int DELAY_DAYS_MAX = 90;
-private static final long RETRY_NANOS = 600_000_000_000L;
+public record PayoutSchedule(
+        Timing timing,
+        long nextNanos,
+        @Property(value = "", max = DELAY_DAYS_MAX + 2) List<Delayed> delayed,
+        Optional<String> refusal) {
+    private static final int DELAY_DAYS_MAX = 90;
+    private static final long RETRY_NANOS = 600_000_000_000L;
 
-/** The intervals. Days begin at midnight UTC. */
-public enum Interval implements StoredCode {
-/** Only on request. */
-@Code(1) MANUAL(1),
-/** After each delivery, and daily. */
-@Code(2) DELIVERY(1),
-/** Every day. */
-@Code(3) DAILY(1),
-/** On one day of the week. */
-@Code(4) WEEKLY(7),
-/** On one day of the month, or on the last of a shorter one. */
-@Code(5) MONTHLY(31);
+    /** The intervals. Days begin at midnight UTC. */
+    public enum Interval implements StoredCode {
+        /** Only on request. */
+        @Code(1)
+        MANUAL(1),
+        /** After each delivery, and daily. */
+        @Code(2)
+        DELIVERY(1),
+        /** Every day. */
+        @Code(3)
+        DAILY(1),
+        /** On one day of the week. */
+        @Code(4)
+        WEEKLY(7),
+        /** On one day of the month, or on the last of a shorter one. */
+        @Code(5)
+        MONTHLY(31);
 
-public final int anchorMax;
+        public final int anchorMax;
 
-Interval(int anchorMax) { this.anchorMax = anchorMax; }
-}
+        Interval(int anchorMax) {
+            this.anchorMax = anchorMax;
+        }
+    }
 
-/** A schedule as clients set it. */
-public record Timing(@Property(value = "The interval.", example = "weekly") Interval interval,
-@Property(value = "The day of the week, from Monday, or of the month.", example = "1", min = 1, max = 31, defaultValue = "1") int anchor,
-@Property(value = "The whole days that a delivery waits.", example = "7", max = DELAY_DAYS_MAX, defaultValue = "0") int delayDays) {
-/** The start of the first day of payouts after {@code nanos}. */
-public long after(long nanos) {
-UtcDay day = UtcDay.at(nanos);
-do { day = new UtcDay(day.number() + 1); } while (!paysOn(day.date()));
-return day.firstNanos(); }
+    /** A schedule as clients set it. */
+    public record Timing(
+            @Property(value = "The interval.", example = "weekly")
+            Interval interval,
 
-private boolean paysOn(LocalDate date) { return switch (interval) {
-case WEEKLY -> date.getDayOfWeek().getValue() == anchor;
-case MONTHLY -> date.getDayOfMonth() == Math.min(anchor, date.lengthOfMonth());
-default -> true; }; }
-}
+            @Property(
+                    value = "The day of the week, from Monday, or of the month.",
+                    example = "1",
+                    min = 1,
+                    max = 31,
+                    defaultValue = "1")
+            int anchor,
 
-/** Minor units that no run pays before {@code untilNanos}. */
-public record Delayed(long untilNanos, long amount) {}
+            @Property(
+                    value = "The whole days that a delivery waits.",
+                    example = "7",
+                    max = DELAY_DAYS_MAX,
+                    defaultValue = "0")
+            int delayDays) {
+        /** The start of the first day of payouts after {@code nanos}. */
+        public long after(long nanos) {
+            UtcDay day = UtcDay.at(nanos);
+            do {
+                day = new UtcDay(day.number() + 1);
+            } while (!paysOn(day.date()));
+            return day.firstNanos();
+        }
 
-/** The sellers that have a schedule, in group 0, by their next run. */
-static GroupIndex<Seller> index(Records<Seller.Id, Seller> sellers) {
-return new GroupIndex<>(sellers, one -> one.schedule().isPresent() ? 0 : GroupIndex.NONE, one -> one.schedule().map(PayoutSchedule::nextNanos).orElse(0L)); }
+        private boolean paysOn(LocalDate date) {
+            return switch (interval) {
+                case WEEKLY -> date.getDayOfWeek().getValue() == anchor;
+                case MONTHLY -> date.getDayOfMonth() == Math.min(anchor, date.lengthOfMonth());
+                default -> true;
+            };
+        }
+    }
 
-/** A copy after a delivery has made {@code amount} payable. */
-public PayoutSchedule delivered(long amount, long nowNanos) {
-if (timing.delayDays == 0) { return timing.interval == Interval.DELIVERY ? new PayoutSchedule(timing, nowNanos, delayed, refusal) : this; }
-Map<Long, Long> byDay = new TreeMap<>();
-waiting(nowNanos).forEach(one -> byDay.put(one.untilNanos, one.amount));
-byDay.merge(new UtcDay(UtcDay.at(nowNanos).number() + timing.delayDays + 1).firstNanos(), amount, Long::sum);
-return new PayoutSchedule(timing, nextNanos, byDay.entrySet().stream().map(day -> new Delayed(day.getKey(), day.getValue())).toList(), refusal);
-}
+    /** Minor units that no run pays before {@code untilNanos}. */
+    public record Delayed(long untilNanos, long amount) {}
 
-/** The payable money that a run leaves. */
-public long delayedAt(long nanos) { return waiting(nanos).mapToLong(Delayed::amount).sum(); }
+    /** The sellers that have a schedule, in group 0, by their next run. */
+    static GroupIndex<Seller> index(Records<Seller.Id, Seller> sellers) {
+        return new GroupIndex<>(
+                sellers,
+                one -> one.schedule().isPresent() ? 0 : GroupIndex.NONE,
+                one -> one.schedule().map(PayoutSchedule::nextNanos).orElse(0L));
+    }
 
-/** A copy after a run. */
-public PayoutSchedule ran(Optional<String> refused, long nowNanos) {
-return new PayoutSchedule(timing, refused.isPresent() ? nowNanos + RETRY_NANOS : timing.after(nowNanos), delayed, refused); }
+    /** A copy after a delivery has made {@code amount} payable. */
+    public PayoutSchedule delivered(long amount, long nowNanos) {
+        if (timing.delayDays == 0) {
+            return timing.interval == Interval.DELIVERY ? new PayoutSchedule(timing, nowNanos, delayed, refusal) : this;
+        }
+        Map<Long, Long> byDay = new TreeMap<>();
+        waiting(nowNanos).forEach(one -> byDay.put(one.untilNanos, one.amount));
+        byDay.merge(new UtcDay(UtcDay.at(nowNanos).number() + timing.delayDays + 1).firstNanos(), amount, Long::sum);
+        return new PayoutSchedule(
+                timing,
+                nextNanos,
+                byDay.entrySet().stream()
+                        .map(day -> new Delayed(day.getKey(), day.getValue()))
+                        .toList(),
+                refusal);
+    }
 
-private Stream<Delayed> waiting(long nanos) { return delayed.stream().filter(one -> one.untilNanos > nanos); }
+    /** The payable money that a run leaves. */
+    public long delayedAt(long nanos) {
+        return waiting(nanos).mapToLong(Delayed::amount).sum();
+    }
+
+    /** A copy after a run. */
+    public PayoutSchedule ran(Optional<String> refused, long nowNanos) {
+        return new PayoutSchedule(
+                timing, refused.isPresent() ? nowNanos + RETRY_NANOS : timing.after(nowNanos), delayed, refused);
+    }
+
+    private Stream<Delayed> waiting(long nanos) {
+        return delayed.stream().filter(one -> one.untilNanos > nanos);
+    }
 }

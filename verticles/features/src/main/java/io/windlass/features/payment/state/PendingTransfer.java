@@ -1,11 +1,11 @@
 package io.windlass.features.payment.state;
 
-import java.util.Optional;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.kernel.record.Since;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
+import java.util.Optional;
 
 /**
  * A transfer that the wallet has not made yet.
@@ -14,7 +14,15 @@ import io.windlass.kernel.record.RecordTable;
  * @param to the destination account without the prefix
  * @param retry the next attempt after a refusal; never while an order is under way
  */
-public record PendingTransfer(Id id, int tenant, String from, String to, long amount, Denomination money, Retry retry, @Since(4) Optional<Recipient> recipient) {
+public record PendingTransfer(
+        Id id,
+        int tenant,
+        String from,
+        String to,
+        long amount,
+        Denomination money,
+        Retry retry,
+        @Since(4) Optional<Recipient> recipient) {
     public static final RecordTable<Id, PendingTransfer> ROWS =
             RecordTable.of("payment-postings", Id.class, PendingTransfer.class);
 
@@ -40,6 +48,6 @@ public record PendingTransfer(Id id, int tenant, String from, String to, long am
         return new PendingTransfer(id, tenant, from, to, amount, money, next, recipient);
     }
 
-/** The account of a buyer, in place of {@code to}. Its refusal fails the refund. */
-public record Recipient(String refundId, TransferOrder.Party account) {}
+    /** The account of a buyer, in place of {@code to}. Its refusal fails the refund. */
+    public record Recipient(String refundId, TransferOrder.Party account) {}
 }

@@ -25,8 +25,10 @@ public record Position(Accounts accounts, Denomination money, SortedMap<String, 
             }
         }
         position.add(Ledger.UNALLOCATED + code, standing.unallocated());
-position.add(Ledger.OWED + code, standing.debts().owed());
-if (standing.debts().credited() != 0) { position.balances.merge(Ledger.PROVIDER + code, -standing.debts().credited(), Long::sum); }
+        position.add(Ledger.OWED + code, standing.debts().owed());
+        if (standing.debts().credited() != 0) {
+            position.balances.merge(Ledger.PROVIDER + code, -standing.debts().credited(), Long::sum);
+        }
         return position;
     }
 

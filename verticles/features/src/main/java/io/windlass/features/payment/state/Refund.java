@@ -1,23 +1,30 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
 
 /** A refund to a buyer; {@code toAccount} is an account of the wallet that gets it in place of the card. */
-public record Refund(Id id, String paymentId, String orderId, long amount, @Since(4) Optional<String> toAccount) {
+public record Refund(
+        Id id,
+        String paymentId,
+        String orderId,
+        long amount,
+        @Since(4) Optional<String> toAccount) {
     static final RecordTable<Id, Refund> ROWS = RecordTable.of("payment-refunds", Id.class, Refund.class);
 
     /** A refund through the provider. */
-public Refund(Id id, String paymentId, String orderId, long amount) { this(id, paymentId, orderId, amount, Optional.empty()); }
+    public Refund(Id id, String paymentId, String orderId, long amount) {
+        this(id, paymentId, orderId, amount, Optional.empty());
+    }
 
-/** Names a refund. */
+    /** Names a refund. */
     public record Id(
             @Tenant int tenant,
 
@@ -59,7 +66,10 @@ public Refund(Id id, String paymentId, String orderId, long amount) { this(id, p
             @Property(value = "The time of creation.", example = "2027-01-01T09:00:00.000000000Z")
             long createdAtNanos,
 
-            Psp.Shown psp, @Since(4) @Property(value = "The account of the wallet that gets it.", example = "alice", omitted = true) Optional<String> toAccount)
+            Psp.Shown psp,
+
+            @Since(4) @Property(value = "The account of the wallet that gets it.", example = "alice", omitted = true)
+            Optional<String> toAccount)
             implements RecordDocument {}
 
     public Payment.Id payment() {
@@ -88,12 +98,15 @@ public Refund(Id id, String paymentId, String orderId, long amount) { this(id, p
                 open.flatMap(StripeRequest::retryAt),
                 standing.origin(),
                 state.ours.find(entry).orElseThrow().timeNanos(),
-                state.books.standing(payment).psp().shown(), toAccount);
+                state.books.standing(payment).psp().shown(),
+                toAccount);
     }
 
     public Purpose purpose(String step) {
         return Purpose.of(step, "payment_id", paymentId, "refund_id", id.refundId());
     }
 
-public Refund to(Optional<String> account) { return new Refund(id, paymentId, orderId, amount, account); }
+    public Refund to(Optional<String> account) {
+        return new Refund(id, paymentId, orderId, amount, account);
+    }
 }

@@ -1,11 +1,11 @@
 package io.windlass.features.payment.state;
 
-import java.util.Locale;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.table.TableSource;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The risk check: rules that reject a payment at once, then the review by an outside service. */
@@ -16,7 +16,7 @@ public final class Risks {
     public final Records<Payment.Id, RiskReview> reviews;
     public final SortedRecords<RiskReview> reviewsByTime;
     final Records<BuyerId, Velocity> velocities;
-private final Serials serials;
+    private final Serials serials;
 
     /** Names a buyer. */
     record BuyerId(int tenant, String buyer) {}
@@ -27,7 +27,8 @@ private final Serials serials;
                 RecordTable.of("payment-velocities", BuyerId.class, Velocity.class);
     }
 
-    Risks(TableSource source, Serials serials) { this.serials = serials;
+    Risks(TableSource source, Serials serials) {
+        this.serials = serials;
         this.rules = RiskRules.ROWS.in(source);
         this.reviews = RiskReview.ROWS.in(source);
         this.reviewsByTime = reviews.sortedBy(one -> one.retry().nextNanos());
@@ -40,7 +41,9 @@ private final Serials serials;
     }
 
     private Optional<String> brokenRule(RiskRules active, Payment payment) {
-        if (active.blockedBuyers().stream().map(String::strip).anyMatch(payment.buyer().buyer().strip()::equalsIgnoreCase)) {
+        if (active.blockedBuyers().stream()
+                .map(String::strip)
+                .anyMatch(payment.buyer().buyer().strip()::equalsIgnoreCase)) {
             return Optional.of("blocked_buyers");
         }
         if (active.amountLimits().stream().anyMatch(limit -> limit.isExceeded(payment.money(), payment.amount()))) {
@@ -73,7 +76,7 @@ private final Serials serials;
 
     private Velocity velocityWith(Payment payment) {
         String buyer = payment.buyer().buyer();
-BuyerId id = new BuyerId(payment.id().tenant(), serials.isRevised() ? buyer.toLowerCase(Locale.ROOT) : buyer);
+        BuyerId id = new BuyerId(payment.id().tenant(), serials.isRevised() ? buyer.toLowerCase(Locale.ROOT) : buyer);
         long now = payment.createdAtNanos();
         return velocities
                 .find(id)

@@ -1,6 +1,5 @@
 package io.windlass.features.payment.state;
 
-import io.windlass.kernel.record.Since;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
@@ -9,6 +8,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -23,7 +23,15 @@ import java.util.Optional;
  * @param payable delivered, less the fee
  * @param paidOut the sum of completed payouts
  */
-public record Seller(Id id, String name, Denomination money, int fee, long pending, long payable, long paidOut, @Since(4) Optional<PayoutSchedule> schedule) {
+public record Seller(
+        Id id,
+        String name,
+        Denomination money,
+        int fee,
+        long pending,
+        long payable,
+        long paidOut,
+        @Since(4) Optional<PayoutSchedule> schedule) {
     public static final RecordTable<Id, Seller> ROWS = RecordTable.of("sellers", Id.class, Seller.class);
 
     /** Half of the 64-bit range; the other half is headroom for open payments. */
@@ -57,7 +65,10 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
             @Property(value = "The connected account at Stripe.", example = "acct_1", omitted = true)
             Optional<String> stripeAccount,
 
-            @Property("Whether new payments are refused.") boolean closed, @Since(4) @Property(value = "The schedule of its payouts.", omitted = true) Optional<PayoutSchedule.Timing> schedule)
+            @Property("Whether new payments are refused.") boolean closed,
+
+            @Since(4) @Property(value = "The schedule of its payouts.", omitted = true)
+            Optional<PayoutSchedule.Timing> schedule)
             implements RecordDocument {}
 
     /** Marks a seller that takes no new payments. */
@@ -95,8 +106,17 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
 
             @Property(value = "The log position of this answer.", example = "1:17")
             String position,
-@Since(4) @Property(value = "Kept from payouts for unassigned claims.", example = "10.00", omitted = true) Optional<String> held,
-@Since(4) @Property(value = "The next run of its schedule.", example = "2027-01-04T00:00:00.000000000Z", omitted = true) Optional<Long> nextPayoutAtNanos) implements RecordDocument {}
+
+            @Since(4) @Property(value = "Kept from payouts for unassigned claims.", example = "10.00", omitted = true)
+            Optional<String> held,
+
+            @Since(4)
+            @Property(
+                    value = "The next run of its schedule.",
+                    example = "2027-01-04T00:00:00.000000000Z",
+                    omitted = true)
+            Optional<Long> nextPayoutAtNanos)
+            implements RecordDocument {}
 
     /** The balances of a seller at a provider that is not the present one. */
     record OtherBalance(
@@ -124,7 +144,9 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
                 name,
                 money.code(),
                 BigDecimal.valueOf(fee, 2).stripTrailingZeros().toPlainString(),
-                stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount), isClosed, schedule.map(PayoutSchedule::timing));
+                stripeAccount.isEmpty() ? Optional.empty() : Optional.of(stripeAccount),
+                isClosed,
+                schedule.map(PayoutSchedule::timing));
     }
 
     /** The balances at the provider {@code psp}, with those at the others beside them. */
@@ -150,7 +172,10 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
                 money.format(here.paidOut),
                 money.format(books.balance(id, psp).disputed()),
                 psp.shown(),
-                others, position, PaymentView.unlessZero(money, books.balance(id, psp).held()), schedule.map(PayoutSchedule::nextNanos));
+                others,
+                position,
+                PaymentView.unlessZero(money, books.balance(id, psp).held()),
+                schedule.map(PayoutSchedule::nextNanos));
     }
 
     /** Whether another payment could bring its money beyond 64 bits. */
@@ -164,9 +189,13 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
     }
 
     public Seller plus(long morePending, long morePayable, long morePaidOut) {
-        return new Seller(id, name, money, fee, pending + morePending, payable + morePayable, paidOut + morePaidOut, schedule); }
+        return new Seller(
+                id, name, money, fee, pending + morePending, payable + morePayable, paidOut + morePaidOut, schedule);
+    }
 
-public Seller with(Optional<PayoutSchedule> other) { return new Seller(id, name, money, fee, pending, payable, paidOut, other); }
+    public Seller with(Optional<PayoutSchedule> other) {
+        return new Seller(id, name, money, fee, pending, payable, paidOut, other);
+    }
 
     /** Reads a positive amount in the seller's currency. */
     public Read<Long> amount(String field, String text) {

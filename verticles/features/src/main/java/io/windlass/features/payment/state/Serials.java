@@ -19,7 +19,7 @@ public final class Serials {
 
     private static final int REVISED = 1;
 
-private final Records<Integer, Timed> rows;
+    private final Records<Integer, Timed> rows;
 
     /** A turning point, at the event {@code since}. */
     record Timed(int key, long since) {}
@@ -38,18 +38,21 @@ private final Records<Integer, Timed> rows;
     /** Makes the first outcome with events in a restored cluster begin the timed serials. */
     public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {
         return rows.contains(0) ? outcome : behind(new SerialsTimed(new TimeSerials()), outcome);
-}
+    }
 
-/** Whether the rules of format 4 apply. Until then, events change exactly the rows that their release changed. */
-public boolean isRevised() { return rows.contains(REVISED); }
+    /** Whether the rules of format 4 apply. Until then, events change exactly the rows that their release changed. */
+    public boolean isRevised() {
+        return rows.contains(REVISED);
+    }
 
-/** Makes the first outcome with events in format 4 begin the revised rules. */
-public Outcome<Payments> revising(Outcome<Payments> outcome) {
-return isRevised() ? outcome : behind(new RulesRevised(new ReviseRules()), outcome);
-}
+    /** Makes the first outcome with events in format 4 begin the revised rules. */
+    public Outcome<Payments> revising(Outcome<Payments> outcome) {
+        return isRevised() ? outcome : behind(new RulesRevised(new ReviseRules()), outcome);
+    }
 
-private static Outcome<Payments> behind(Event<Payments> first, Outcome<Payments> outcome) {
-if (!(outcome instanceof Outcome.Logged<Payments> logged) || logged.events().contains(first)) {
+    private static Outcome<Payments> behind(Event<Payments> first, Outcome<Payments> outcome) {
+        if (!(outcome instanceof Outcome.Logged<Payments> logged)
+                || logged.events().contains(first)) {
             return outcome;
         }
         List<Event<Payments>> events = new ArrayList<>(logged.events());
@@ -75,14 +78,21 @@ if (!(outcome instanceof Outcome.Logged<Payments> logged) || logged.events().con
         }
     }
 
-/** Begins the rules of format 4. */
-@Message(value = 0x0739, format = 4)
-public record ReviseRules() implements PaymentCommand {
-@Override public Outcome<Payments> decide(Payments state, Moment moment) {
-return state.serials.isRevised() ? PaymentCommand.nothing() : Outcome.logged(new RulesRevised(this)); } }
+    /** Begins the rules of format 4. */
+    @Message(value = 0x0739, format = 4)
+    public record ReviseRules() implements PaymentCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return state.serials.isRevised() ? PaymentCommand.nothing() : Outcome.logged(new RulesRevised(this));
+        }
+    }
 
-/** Further events follow the rules of format 4. */
-@Message(value = 0x07BA, format = 4)
-public record RulesRevised(ReviseRules cause) implements PaymentEvent {
-@Override public void evolve(Payments state, Moment moment) { state.serials.rows.put(new Timed(REVISED, moment.sequence())); } }
+    /** Further events follow the rules of format 4. */
+    @Message(value = 0x07BA, format = 4)
+    public record RulesRevised(ReviseRules cause) implements PaymentEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            state.serials.rows.put(new Timed(REVISED, moment.sequence()));
+        }
+    }
 }

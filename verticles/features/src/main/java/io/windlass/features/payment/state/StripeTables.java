@@ -61,14 +61,14 @@ public final class StripeTables {
     }
 
     /** The provider of a tenant's new payments on a node with {@code ofNode}. Real money never falls back to tests. */
-public Psp psp(int tenant, Psp ofNode) {
-Psp main = state.books.main(tenant);
-boolean isFallBack = ofNode == Psp.SANDBOX ? main.isLive() : main == Psp.OWN_LIVE && !ofNode.isLive();
-return ownOr(tenant, isFallBack ? Psp.NONE : ofNode);
-}
+    public Psp psp(int tenant, Psp ofNode) {
+        Psp main = state.books.main(tenant);
+        boolean isFallBack = ofNode == Psp.SANDBOX ? main.isLive() : main == Psp.OWN_LIVE && !ofNode.isLive();
+        return ownOr(tenant, isFallBack ? Psp.NONE : ofNode);
+    }
 
-/** The provider of the tenant's own account, or else {@code ofNode}. */
-public Psp ownOr(int tenant, Psp ofNode) {
+    /** The provider of the tenant's own account, or else {@code ofNode}. */
+    public Psp ownOr(int tenant, Psp ofNode) {
         return accounts.find(tenant).map(StripeAccount::psp).orElse(ofNode);
     }
 

@@ -15,9 +15,9 @@ public final class StuckRows {
     public final PartialIndex<RefundStanding> unreturned;
     public final PartialIndex<Payout> payouts;
     public final PartialIndex<PendingTransfer> postings;
-public final PartialIndex<PaymentStanding> debts;
-public final PartialIndex<Seller> schedules;
-public final PartialIndex<Dispute> disputes;
+    public final PartialIndex<PaymentStanding> debts;
+    public final PartialIndex<Seller> schedules;
+    public final PartialIndex<Dispute> disputes;
 
     StuckRows(Payments state) {
         this.payments = new PartialIndex<>(
@@ -50,9 +50,21 @@ public final PartialIndex<Dispute> disputes;
                 one -> !one.retry().isOver(),
                 PendingTransfer::tenant,
                 one -> one.id().toString());
-this.debts = new PartialIndex<>(state.books.payments, one -> one.debts().isOpen(), one -> one.id().tenant(), one -> one.id().paymentId());
-this.schedules = new PartialIndex<>(state.sellers, one -> one.schedule().flatMap(PayoutSchedule::refusal).isPresent(), one -> one.id().tenant(), one -> one.id().sellerId());
-this.disputes = new PartialIndex<>(state.disputes, Dispute::isUndecided, one -> one.id().tenant(), one -> one.id().disputeId());
+        this.debts = new PartialIndex<>(
+                state.books.payments,
+                one -> one.debts().isOpen(),
+                one -> one.id().tenant(),
+                one -> one.id().paymentId());
+        this.schedules = new PartialIndex<>(
+                state.sellers,
+                one -> one.schedule().flatMap(PayoutSchedule::refusal).isPresent(),
+                one -> one.id().tenant(),
+                one -> one.id().sellerId());
+        this.disputes = new PartialIndex<>(
+                state.disputes,
+                Dispute::isUndecided,
+                one -> one.id().tenant(),
+                one -> one.id().disputeId());
     }
 
     /** The last id of the page after {@code cursor}; empty if that page is the last. */

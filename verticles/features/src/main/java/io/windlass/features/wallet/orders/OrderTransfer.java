@@ -26,24 +26,33 @@ import java.util.List;
 @Message(value = 0x0170, format = 2)
 public record OrderTransfer(Arrival arrival, int answer, String subject, Transfer transfer, int partition)
         implements WalletCommand, Spending, ChannelCommand<Wallets> {
-    static final Unavailable UNHEARD = new Unavailable(Unavailable.Reason.OVERLOADED, "the orderer has yet to take a refusal");
+    static final Unavailable UNHEARD =
+            new Unavailable(Unavailable.Reason.OVERLOADED, "the orderer has yet to take a refusal");
 
-boolean isQuiet() { return (answer & TransferOrder.QUIET) != 0; }
+    boolean isQuiet() {
+        return (answer & TransferOrder.QUIET) != 0;
+    }
 
-@Override public Outcome<Wallets> decide(Wallets state, Moment moment) {
-Outcome<Wallets> outcome = ChannelCommand.super.decide(state, moment);
-return isQuiet() && outcome instanceof Outcome.Answered<Wallets> && !state.channels().delivery(arrival.from()).getAsBoolean() ? Outcome.answered(UNHEARD) : outcome;
-}
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        Outcome<Wallets> outcome = ChannelCommand.super.decide(state, moment);
+        return isQuiet()
+                        && outcome instanceof Outcome.Answered<Wallets>
+                        && !state.channels().delivery(arrival.from()).getAsBoolean()
+                ? Outcome.answered(UNHEARD)
+                : outcome;
+    }
 
-@Override public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
+    @Override
+    public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         if (!state.hasCurrency(transfer.currency())) {
             return ChannelCommand.early("the currency");
         }
         Outcome<Wallets> outcome = transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
         if (outcome instanceof Outcome.Logged<Wallets> logged) {
             TransferOrdered ordered = TransferOrdered.with(this, logged.events().get(0));
-// The last event makes the answer, which must not acknowledge a quiet order that was refused.
-return ordered.isUnheard() ? Outcome.logged(ordered) : logged.behind(ordered);
+            // The last event makes the answer, which must not acknowledge a quiet order that was refused.
+            return ordered.isUnheard() ? Outcome.logged(ordered) : logged.behind(ordered);
         }
         boolean isLater =
                 outcome instanceof Outcome.Answered<Wallets> answered && answered.answer() instanceof Unavailable;

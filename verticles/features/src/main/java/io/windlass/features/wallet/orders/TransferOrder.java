@@ -27,14 +27,16 @@ import java.util.Optional;
  */
 public record TransferOrder(
         int answer, String subject, String id, int tenant, Party from, Party to, long amount, int currency) {
-/**
- * A flag of {@code answer}, from format 4, for a transfer within one partition: only a refusal is answered. The order
- * is acknowledged after the orderer has taken that answer, so an acknowledgement without one means success.
- */
-public static final int QUIET = 1 << 16;
+    /**
+     * A flag of {@code answer}, from format 4, for a transfer within one partition: only a refusal is answered. The
+     * order is acknowledged after the orderer has taken that answer, so an acknowledgement without one means success.
+     */
+    public static final int QUIET = 1 << 16;
 
-/** The address of the wallet that takes the order. */
-public int address() { return ChannelAddress.of(from.partition, Crossings.SYSTEM); }
+    /** The address of the wallet that takes the order. */
+    public int address() {
+        return ChannelAddress.of(from.partition, Crossings.SYSTEM);
+    }
 
     /**
      * An account and its partition.
@@ -75,7 +77,6 @@ public int address() { return ChannelAddress.of(from.partition, Crossings.SYSTEM
                 currency,
                 new Note(description, labels.metadata(), Optional.empty()));
         channels.send(
-                moment, address(),
-                arrival -> new OrderTransfer(arrival, answer, subject, transfer, to.partition));
+                moment, address(), arrival -> new OrderTransfer(arrival, answer, subject, transfer, to.partition));
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -46,7 +47,12 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
         }
     }
 
-@Override public Answer answer(Wallets state, Moment moment) { return isUnheard() ? OrderTransfer.UNHEARD : Answer.done(); }
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return isUnheard() ? OrderTransfer.UNHEARD : Answer.done();
+    }
 
-boolean isUnheard() { return refusal != 0 && cause.isQuiet(); }
+    boolean isUnheard() {
+        return refusal != 0 && cause.isQuiet();
+    }
 }

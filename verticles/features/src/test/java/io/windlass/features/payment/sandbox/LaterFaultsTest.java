@@ -42,7 +42,7 @@ class LaterFaultsTest {
     }
 
     @Test
-    void aRefundIsAnnouncedWhenItSucceedsAndUndoneWhenItFails() {
+    void aRefundIsAnnouncedWhenItSucceedsAndOwedWhenItFails() {
         shop.simulate("refunds_wait");
         assertHas(shop.refund("p-1", "o-1", "r-1", "10.00"), "PENDING");
         assertFalse(shop.announced().contains("payment.refunded"));
@@ -50,7 +50,7 @@ class LaterFaultsTest {
         assertHas(shop.announced(), "payment.refunded", "'refund_id':'r-1','order_id':'o-1'");
         assertHas(shop.simulate("refund_fails", "refund_id", "r-1"), "'refunded':'0.00','refunds_failed':'10.00'");
         assertHas(shop.announced(), "refund.failed");
-        assertHas(shop.balance(), "'payable':'27.00'");
+        assertHas(shop.balance(), "'payable':'18.00'");
         assertHas(shop.call("GET /v1/refunds", "status", "FAILED"), "r-1");
     }
 

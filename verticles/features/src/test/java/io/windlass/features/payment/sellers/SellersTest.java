@@ -1,6 +1,5 @@
 package io.windlass.features.payment.sellers;
 
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +21,9 @@ class SellersTest {
     private final Shop shop = new Shop(Stripe.NONE);
 
     @Test
-    void anOrderKeepsTheFeeOfItsDelivery() {
+    void anOrderKeepsTheFeeOfItsSale() {
         shop.sell("p-1", "o-1");
+        shop.seller("20");
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
         assertTrue(shop.balance().contains("\"payable\":\"27.00\""), shop.balance());
         shop.seller("50");

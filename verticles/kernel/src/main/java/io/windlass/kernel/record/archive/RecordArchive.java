@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /**
  * Moves finished records of a feature into ageing tables, and so into files. Rules and questions
@@ -43,8 +42,8 @@ public final class RecordArchive {
     /** The usual number of finished rows that stay in a table, since the newest are read most. */
     public static final int KEPT = 2_000;
 
-    /** A larger bundle stays in memory, so that a hundred come back in one frame. */
-    private static final int BUNDLE_BYTES_MAX = 16_000;
+    /** A reference has 16 bits for the length, so a larger bundle stays in memory. A hundred fit a frame. */
+    private static final int BUNDLE_BYTES_MAX = 65_000;
 
     private static final int BATCH_BUNDLES = 64;
 
