@@ -41,11 +41,17 @@ export const retry = (name, style) => action({
     .then(() => ({ message: 'The node asks the provider again.' })),
 });
 
+/** @param {Json} order */
+function suggested({ owed, refunded, amount }) {
+  if (!isZero(owed)) return owed;
+  return isZero(refunded) ? amount : '';
+}
+
 /** @param {Json} payment @param {Json} order */
 const refund = ({ payment_id: name, currency }, order) => action({
   label: 'Refund', grant: 'payments:write', style: 'small',
   about: `${money(order.refunded)} of ${money(order.amount, currency)} is refunded so far. A refund cannot be undone.`,
-  fields: [amountField({ value: order.owed ?? (isZero(order.refunded) ? order.amount : '') }),
+  fields: [amountField({ value: suggested(order) }),
     { name: 'to_account', label: 'Wallet account in place of the card', optional: true }],
   async run({ amount, to_account: account }, key) {
     const answer = await send('POST', `${path(name)}/refunds`,
@@ -81,7 +87,7 @@ function orderActions(payment, order) {
   }
   if (payment.status !== 'SUCCEEDED' || order.refunded === order.amount) return nothing;
   return [order.status === 'PAID' ? deliver(order) : nothing, refund(payment, order),
-    payment.unassigned ? assign(payment, order) : nothing];
+    isZero(payment.unassigned) ? nothing : assign(payment, order)];
 }
 
 /** @param {Json} payment */
@@ -143,8 +149,8 @@ export async function paymentPage({ name }) {
   const { currency } = payment;
   const own = { payment_id: name, limit: 1000 };
   // This filter scans the archive, so it is asked only if it can find something.
-  const hasRefunds = payment.status !== 'SUCCEEDED' || payment.owed || payment.unassigned || payment.orders.some(
-    (/** @type {Json} */ order) => !isZero(order.refunded) || !isZero(order.refunds_failed));
+  const hasRefunds = payment.status !== 'SUCCEEDED' || ![payment.owed, payment.refunded].every(isZero)
+    || payment.orders.some((/** @type {Json} */ order) => !isZero(order.refunds_failed));
   const [{ refunds }, { disputes }] = await Promise.all([
     hasRefunds ? get('/v1/refunds', own) : { refunds: [] }, get('/v1/disputes', own)]);
   return html`${heading(html`${money(payment.amount, currency)} ${paymentBadge(payment, refunds)}`, {
@@ -154,8 +160,8 @@ export async function paymentPage({ name }) {
     Provider: `${payment.provider}, ${payment.mode} mode`, Refunded: unlessZero(payment.refunded, currency),
     Disputed: unlessZero(payment.disputed, currency), 'Charged back': unlessZero(payment.charged_back, currency),
     Correction: unlessZero(payment.correction, currency), 'Provider\'s fee': unlessZero(payment.provider_fee, currency),
-    'Owed to the buyer': payment.owed && money(payment.owed, currency),
-    Unassigned: payment.unassigned && money(payment.unassigned, currency), ...metadataOf(payment.metadata),
+    'Owed to the buyer': unlessZero(payment.owed, currency),
+    Unassigned: unlessZero(payment.unassigned, currency), ...metadataOf(payment.metadata),
   })))}
   ${card('Orders', table('Orders', [
     { label: 'Order', cell: (row) => html`${id(row.order_id)} ${row.description}` },

@@ -94,8 +94,7 @@ async function stuckWork() {
     ...transfers.map((/** @type {Json} */ one) => ({ ...one, kind: 'Transfer',
       of: html`${to('account', one.from_account)} to ${to('account', one.to_account)}`,
       last_result: html`The wallet refuses it; next attempt at ${time(one.retry_at)}` })),
-    ...debts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('payment', one.payment_id),
-      amount: one.unassigned ?? one.owed, last_result: one.unassigned ? 'No order bears it' : 'Owed to the buyer' })),
+    ...debts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('payment', one.payment_id) })),
     ...schedules.map((/** @type {Json} */ one) => ({ ...one, kind: 'Schedule', of: to('seller', one.seller_id) })),
   ];
 }

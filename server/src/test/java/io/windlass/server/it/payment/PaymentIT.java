@@ -84,7 +84,8 @@ class PaymentIT {
             Client client = node.client();
             client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}")
                     .expect(201);
-            client.post("/v1/accounts/payments:pending:s1/freeze", "{}").expect(200);
+            client.post("/v1/accounts/payments:pending:s1/freeze", "{\"direction\":\"both\"}")
+                    .expect(200);
             pay(client, open(client, "p-1", "o-1"), "4242424242424242").expect(303);
             client.post("/sandbox/payments/p-1/simulate", "{\"event\":\"refunds_fail\"}")
                     .expect(200);

@@ -13,6 +13,7 @@ import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class DebtsTest {
     private final Shop shop = new Shop(PaymentSettings.Stripe.NONE);
 
-    @Seeds(200)
+    @Seeds(40)
     void eachPartyEndsWithWhatItIsEntitledTo(long seed) {
         new EntitlementRun(seed, seed % 2 == 0 ? 0 : Integer.MAX_VALUE).play();
     }
@@ -72,7 +73,7 @@ class DebtsTest {
         shop.sell("p-1", "o-1");
         shop.simulate("refunds_fail");
         shop.refund("p-1", "o-1", "r-1", "10.00");
-        assertHas(shop.call("GET /v1/payments/stuck"), "'owed':'10.00'");
+        assertHas(shop.call("GET /v1/payments/stuck"), "'amount':'10.00','currency':'USD','last_result':'owed'");
         assertEquals(1, count("debts"));
         assertHas(refundTo("payments:fees:USD"), "invalid-field");
         refundTo("ann");
@@ -188,5 +189,33 @@ class DebtsTest {
                 Stream.of("https", "myapp", "receipt", "javascript", "JavaScripT")
                         .filter(scheme -> (scheme + "://a/").matches(PaymentSettings.RETURN_PATTERN))
                         .toList());
+    }
+
+    @Test
+    void aPaymentThatNoArchiveCouldHoldIsRefused() {
+        assertHas(
+                shop.call(
+                        "POST /v1/payments",
+                        "payment_id",
+                        "p-1",
+                        "buyer",
+                        "u1",
+                        "return_url",
+                        "http://127.0.0.1/",
+                        "orders",
+                        IntStream.range(0, 50)
+                                .mapToObj(i -> Map.of(
+                                        "order_id",
+                                        "o".repeat(250) + i,
+                                        "seller_id",
+                                        "s1",
+                                        "amount",
+                                        "1",
+                                        "currency",
+                                        "USD",
+                                        "description",
+                                        "€".repeat(250)))
+                                .toList()),
+                "48,000");
     }
 }

@@ -202,7 +202,7 @@ final class EntitlementRun {
     }
 
     private void assign(Sale sale, String claim, long amount) {
-        if (shop.show(sale.payment).contains("unassigned")) {
+        if (shop.call("GET /v1/payments/stuck").contains("unassigned")) {
             assertHas(
                     shop.call(
                             "POST /v1/payments/{payment_id}/assign",

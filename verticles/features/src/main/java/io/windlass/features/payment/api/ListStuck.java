@@ -1,7 +1,7 @@
 package io.windlass.features.payment.api;
 
 import io.windlass.base.wire.Timestamps;
-import io.windlass.features.payment.queries.ListPayments;
+import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
@@ -59,11 +59,24 @@ public record ListStuck(
             @Pages.Next Optional<String> nextCursor,
 
             @Since(4) @Property("Payments with money that is owed or unassigned.")
-            List<ListPayments.ListedPayment> debts,
+            List<StuckDebt> debts,
 
             @Since(4) @Property("Sellers whose scheduled payout is refused.")
             List<StuckSchedule> schedules)
             implements RecordDocument {}
+
+    /** A payment with money that is owed or unassigned. */
+    public record StuckDebt(Payment.Id id, Unconfirmed money) {
+        static StuckDebt of(Payment payment, Debts debts) {
+            boolean isUnassigned = debts.unassigned() > 0;
+            return new StuckDebt(
+                    payment.id(),
+                    new Unconfirmed(
+                            payment.money().format(isUnassigned ? debts.unassigned() : debts.owed()),
+                            payment.money().code(),
+                            isUnassigned ? "unassigned" : "owed"));
+        }
+    }
 
     /** A schedule whose last run was refused. */
     public record StuckSchedule(Seller.Id id, Unconfirmed money) {
@@ -197,9 +210,9 @@ public record ListStuck(
                 .between(tenant, cursor, last)
                 .map(StuckTransfer::of)
                 .toList();
-        List<ListPayments.ListedPayment> debts = rows.debts
+        List<StuckDebt> debts = rows.debts
                 .between(tenant, cursor, last)
-                .map(one -> ListPayments.ListedPayment.of(committed, committed.payment(one.id())))
+                .map(one -> StuckDebt.of(committed.payment(one.id()), one.debts()))
                 .toList();
         List<StuckSchedule> schedules = rows.schedules
                 .between(tenant, cursor, last)

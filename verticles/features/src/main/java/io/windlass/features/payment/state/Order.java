@@ -77,8 +77,8 @@ public record Order(
             @Property(value = "The goods in words.", example = "A book", omitted = true)
             Optional<String> description,
 
-            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true)
-            Optional<String> owed) {}
+            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00")
+            String owed) {}
 
     public long left() {
         return amount - refunded;

@@ -2,7 +2,6 @@ package io.windlass.features.payment.state;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.payment.provider.Psp;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
@@ -32,11 +31,11 @@ public final class PaymentView {
                     omitted = true)
             Optional<Labels> metadata,
 
-            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00", omitted = true)
-            Optional<String> owed,
+            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00")
+            String owed,
 
-            @Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00", omitted = true)
-            Optional<String> unassigned) {
+            @Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00")
+            String unassigned) {
         More withoutMetadata() {
             return new More(psp, claims, providerFee, description, Optional.empty(), owed, unassigned);
         }
@@ -69,8 +68,8 @@ public final class PaymentView {
                 payment.money().format(standing.fee()),
                 details.describe(),
                 Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)),
-                unlessZero(payment.money(), standing.debts().owed()),
-                unlessZero(payment.money(), standing.debts().unassigned()));
+                payment.money().format(standing.debts().owed()),
+                payment.money().format(standing.debts().unassigned()));
     }
 
     /** The order at {@code index} as clients see it. */
@@ -86,7 +85,7 @@ public final class PaymentView {
                 payment.money().format(share.failedRefunds()),
                 share.claims().shown(payment.money()),
                 details.describe(index),
-                unlessZero(payment.money(), standing.owed(index)));
+                payment.money().format(standing.owed(index)));
     }
 
     private static Payment.ShownAttempt attempt(Payment.Attempt attempt) {
@@ -96,9 +95,5 @@ public final class PaymentView {
                 attempt.retryAtNanos() == Retry.NEVER
                         ? Optional.empty()
                         : Optional.of(Timestamps.format(attempt.retryAtNanos())));
-    }
-
-    static Optional<String> unlessZero(Denomination money, long units) {
-        return units == 0 ? Optional.empty() : Optional.of(money.format(units));
     }
 }

@@ -107,8 +107,8 @@ public record Seller(
             @Property(value = "The log position of this answer.", example = "1:17")
             String position,
 
-            @Since(4) @Property(value = "Kept from payouts for unassigned claims.", example = "10.00", omitted = true)
-            Optional<String> held,
+            @Since(4) @Property(value = "Kept from payouts for unassigned claims.", example = "10.00")
+            String held,
 
             @Since(4)
             @Property(
@@ -174,7 +174,7 @@ public record Seller(
                 psp.shown(),
                 others,
                 position,
-                PaymentView.unlessZero(money, books.balance(id, psp).held()),
+                money.format(books.balance(id, psp).held()),
                 schedule.map(PayoutSchedule::nextNanos));
     }
 
