@@ -17,8 +17,8 @@ enum Cost {
     // The log of a node, without the headers of frames.
     LOCAL_TRANSFER_LOG_BYTES(96, 1),
     SAGA_LOG_BYTES(296, 3),
-    PAYMENT_LOG_BYTES(2_140, 3),
-    PAYMENT_EVENTS(7, 0),
+    PAYMENT_LOG_BYTES(1_800, 3),
+    PAYMENT_EVENTS(7, 3),
 
     // Three simulated nodes together: a frame of one transfer.
     FRAME_MESSAGES(7.53, 5),
