@@ -216,6 +216,6 @@ class DebtsTest {
                                         "description",
                                         "€".repeat(250)))
                                 .toList()),
-                "48,000");
+                "invalid-field orders");
     }
 }
