@@ -1,12 +1,14 @@
 package io.windlass.features.payment.api;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.payment.state.Debts;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.PendingTransfer;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StuckRows;
 import io.windlass.kernel.answer.Answer;
@@ -15,8 +17,10 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.record.archive.RecordArchive;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -52,8 +56,41 @@ public record ListStuck(
             @Property("Transfers that the wallet has refused.")
             List<StuckTransfer> transfers,
 
-            @Pages.Next Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor,
+
+            @Since(4) @Property("Payments with money that is owed or unassigned.")
+            List<StuckDebt> debts,
+
+            @Since(4) @Property("Sellers whose scheduled payout is refused.")
+            List<StuckSchedule> schedules)
             implements RecordDocument {}
+
+    /** A payment with money that is owed or unassigned. */
+    public record StuckDebt(Payment.Id id, Unconfirmed money) {
+        static StuckDebt of(Payment payment, Debts debts) {
+            boolean isUnassigned = debts.unassigned() > 0;
+            return new StuckDebt(
+                    payment.id(),
+                    new Unconfirmed(
+                            payment.money().format(isUnassigned ? debts.unassigned() : debts.owed()),
+                            payment.money().code(),
+                            isUnassigned ? "unassigned" : "owed"));
+        }
+    }
+
+    /** A schedule whose last run was refused. */
+    public record StuckSchedule(Seller.Id id, Unconfirmed money) {
+        static StuckSchedule of(Payments committed, Seller seller) {
+            long payable =
+                    committed.books.free(seller, committed.shownPsp(seller.id().tenant()));
+            return new StuckSchedule(
+                    seller.id(),
+                    new Unconfirmed(
+                            seller.money().format(payable),
+                            seller.money().code(),
+                            seller.schedule().orElseThrow().refusal().orElseThrow()));
+        }
+    }
 
     /** A payment that may have been charged. */
     public record StuckPayment(
@@ -166,15 +203,23 @@ public record ListStuck(
                 .toList();
         List<StuckPayout> payouts = rows.payouts
                 .between(tenant, cursor, last)
-                .filter(one -> one.isStuck(committed) || one.dueNanos() <= now.timeNanos() - PAYOUT_NANOS)
+                .filter(one -> isStuck(committed, one, Deadlines.at(now.timeNanos())))
                 .map(one -> StuckPayout.of(one.shown(committed)))
                 .toList();
         List<StuckTransfer> transfers = rows.postings
                 .between(tenant, cursor, last)
                 .map(StuckTransfer::of)
                 .toList();
+        List<StuckDebt> debts = rows.debts
+                .between(tenant, cursor, last)
+                .map(one -> StuckDebt.of(committed.payment(one.id()), one.debts()))
+                .toList();
+        List<StuckSchedule> schedules = rows.schedules
+                .between(tenant, cursor, last)
+                .map(one -> StuckSchedule.of(committed, one))
+                .toList();
         return new Finding.Found<>(
-                Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last)));
+                Answer.done(new Stuck(payments, refunds(committed, last), payouts, transfers, last, debts, schedules)));
     }
 
     private List<StuckRefund> refunds(Payments committed, Optional<String> last) {
@@ -195,7 +240,7 @@ public record ListStuck(
     }
 
     /** The payment of a session, unless it is a debit within its usual time. */
-    private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
+    static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
         Payment payment = committed.payment(session.id());
         boolean isUsual = payment.status() == Payment.Status.PROCESSING
                 && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
@@ -204,6 +249,10 @@ public record ListStuck(
 
     private static boolean isOwed(Payments committed, Refund refund) {
         Payment payment = committed.payment(refund.payment());
-        return committed.books.standing(payment).unallocated() > 0;
+        return committed.books.standing(payment).surplus() > 0;
+    }
+
+    static boolean isStuck(Payments committed, Payout payout, Deadlines deadlines) {
+        return payout.isStuck(committed) || deadlines.delayedBy(PAYOUT_NANOS).isDue(payout.dueNanos());
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Labels;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -28,9 +29,15 @@ public final class PaymentView {
                     example = "{\"cart\":\"c-1\"}",
                     type = Labels.LabelsType.class,
                     omitted = true)
-            Optional<Labels> metadata) {
+            Optional<Labels> metadata,
+
+            @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00")
+            String owed,
+
+            @Since(4) @Property(value = "The claims that no order bears yet.", example = "10.00")
+            String unassigned) {
         More withoutMetadata() {
-            return new More(psp, claims, providerFee, description, Optional.empty());
+            return new More(psp, claims, providerFee, description, Optional.empty(), owed, unassigned);
         }
     }
 
@@ -60,7 +67,9 @@ public final class PaymentView {
                 standing.claims().shown(payment.money()),
                 payment.money().format(standing.fee()),
                 details.describe(),
-                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)));
+                Optional.of(details.metadata()).filter(labels -> !labels.equals(Labels.NONE)),
+                payment.money().format(standing.debts().owed()),
+                payment.money().format(standing.debts().unassigned()));
     }
 
     /** The order at {@code index} as clients see it. */
@@ -75,7 +84,8 @@ public final class PaymentView {
                 payment.money().format(standing.refunded(payment, index)),
                 payment.money().format(share.failedRefunds()),
                 share.claims().shown(payment.money()),
-                details.describe(index));
+                details.describe(index),
+                payment.money().format(standing.owed(index)));
     }
 
     private static Payment.ShownAttempt attempt(Payment.Attempt attempt) {

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Another feature has ordered a transfer. The next event records the result, unless its id was used
- * before.
+ * before or a quiet order is refused.
  *
  * @param isOpen whether another partition has to do its part, so that the outcome comes later
  * @param refusal the rejection number, or 0
@@ -41,8 +42,17 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
         Ordered order = Ordered.of(cause);
         if (isOpen) {
             OpenOrders.of(state).keep(order);
-        } else {
+        } else if (refusal != 0 || !cause.isQuiet()) {
             order.tell(state.channels(), moment, refusal, available, moment.sequence() + 1);
         }
+    }
+
+    @Override
+    public Answer answer(Wallets state, Moment moment) {
+        return isUnheard() ? OrderTransfer.UNHEARD : Answer.done();
+    }
+
+    boolean isUnheard() {
+        return refusal != 0 && cause.isQuiet();
     }
 }
