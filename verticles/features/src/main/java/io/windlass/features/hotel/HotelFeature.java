@@ -1,11 +1,16 @@
 package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.billing.MoneyNews;
+import io.windlass.features.hotel.billing.DraftForUser;
+import io.windlass.features.hotel.billing.BillCommand;
+import io.windlass.features.hotel.billing.BillEvent;
+import io.windlass.features.hotel.billing.MoneyHeard;
 import io.windlass.features.hotel.api.CatalogueEndpoints;
 import io.windlass.features.hotel.api.HotelEndpoints;
 import io.windlass.features.hotel.api.HotelGlossary;
 import io.windlass.features.hotel.api.ReservationEndpoints;
 import io.windlass.features.hotel.api.StayEndpoints;
-import io.windlass.features.hotel.rules.DueCommands;
+
 import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
@@ -36,7 +41,7 @@ import java.util.stream.Stream;
 /** Hotels and their reservations. */
 public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeature<Hotels> {
 
-    private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(HotelCommand.class);
+    private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(HotelCommand.class, BillCommand.class, DraftForUser.class, MoneyNews.class);
 
     private static final List<MessageType<Command<Hotels>>> COMMANDS = Stream.concat(
                     OWN.stream(),
@@ -45,7 +50,7 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
                             Hotels.ARCHIVE.<Hotels>commands().stream()))
             .toList();
     private static final List<MessageType<Event<Hotels>>> EVENTS = Stream.concat(
-                    MessageTypes.<Event<Hotels>>of(HotelEvent.class).stream(),
+                    MessageTypes.<Event<Hotels>>of(HotelEvent.class, BillEvent.class, MoneyHeard.class).stream(),
                     Stream.concat(Stream.of(Hotels.CHANNELS.<Hotels>event()), Hotels.ARCHIVE.<Hotels>events().stream()))
             .toList();
 
@@ -87,8 +92,7 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
     public AccessRules access() {
         return AccessRules.of(name(), "hotel_id", "reservation_id", "prefix")
                 .needing("wallet", "account_id")
-                .forUser(AccessRules.ANY_USER, 602, 607, 612, 613, 614, 621, 622)
-                .forUser("account_id", 627);
+                .forUser(AccessRules.ANY_USER, 602, 607, 612, 613, 614, 621, 622, 623, 624, 625, 627);
     }
 
     @Override

@@ -23,9 +23,9 @@
  * to the payment system ({@link io.windlass.features.payment.orders.PaymentOrder}), which reports
  * the charge. A charge for a cancelled reservation is refunded.
  *
- * <p>A paid stay goes on to CHECKED_IN and CHECKED_OUT, or to NO_SHOW. Its taxes and the money of
- * its changes are in a folio. A change that costs more holds the rooms of both stays until it is
- * paid.
+ * <p>A paid stay goes on to CHECKED_IN and CHECKED_OUT, or to NO_SHOW. Its bill has its lines and one
+ * balance: events change charges or payments, and a surplus goes back to the guest. A change that costs more holds the
+ * rooms of both stays until it is paid.
  *
  * <p>Events know no time zones: a decision finds the hotel's date, and its event has the result.
  */

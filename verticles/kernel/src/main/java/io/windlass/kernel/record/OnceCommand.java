@@ -41,9 +41,10 @@ public interface OnceCommand<S> extends RecordCommand<S>, IdempotentCommand<S> {
 
     @Override
     default Outcome<S> decide(S state, Moment moment) {
-        Optional<DecidedId> decided = decidedIds(state).find(tenant(), id());
-        return decided.isPresent() ? new Outcome.Recalled<>(decided.get().sequence()) : decideFirst(state, moment);
-    }
+        return recalled(state).orElseGet(() -> decideFirst(state, moment)); }
+
+/** The outcome if the id has taken effect. */
+default Optional<Outcome<S>> recalled(S state) { return decidedIds(state).find(tenant(), id()).map(first -> new Outcome.Recalled<>(first.sequence())); }
 
     @Override
     default Optional<Answer> mismatch(S state, Event<S> first, Moment moment) {

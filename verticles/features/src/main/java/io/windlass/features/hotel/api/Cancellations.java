@@ -1,5 +1,8 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.features.hotel.billing.CancelStay;
+import io.windlass.features.hotel.billing.BillCommand;
+import io.windlass.features.hotel.state.Bill;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
 import io.windlass.features.hotel.rules.CancelReservation;
@@ -39,33 +42,37 @@ final class Cancellations {
     private static final Field<String> DRY_RUN =
             Field.optionalQuery("dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
 
-    private static final Field<String> BY =
-            Field.optional("by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
+    
 
     static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
             624,
             Endpoint.Method.POST,
             ReservationEndpoints.PATH + "/cancel",
-            new Access.Raised(
-                    WRITE, Endpoint.Scope.OPERATE, List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel"))),
+            Senders.GUEST_OR_HOTEL,
             "Cancels and refunds a reservation",
-            List.of(CANCELLED_ID, REASON, DRY_RUN, BY),
+            List.of(CANCELLED_ID, REASON, DRY_RUN, Senders.BY),
             Optional.empty(),
             new Verb.Run<>(
                     RecordEndpoint.result(HotelDocuments.Cancellation.class),
-                    List.of(Answer.Success.DONE),
-                    Cancellations::cancel));
+                    List.of(Answer.Success.DONE, Answer.Success.PENDING), request -> Senders.user(request, Optional.empty()).then(user -> cancel(request, user))));
 
     private Cancellations() {}
 
-    private static Read<Plan<Hotels>> cancel(Request request) {
+    private static Read<Plan<Hotels>> cancel(Request request, String user) {
         Reservation.Id id = new Reservation.Id(request.tenant(), request.get(CANCELLED_ID));
         Route route = Route.of(request.tenant(), id.reservationId());
-        TermsQuestion question = new TermsQuestion(id);
+        
         boolean isDryRun = request.find(DRY_RUN).equals(Optional.of("true"));
-        boolean isByHotel = request.find(BY).equals(Optional.of("hotel"));
+        boolean isByHotel = Senders.isHotel(request);
         String reason = request.find(REASON).orElse("");
-        return Read.good(partitions -> Plan.ask(route, question)
+        if (isByHotel && !user.isEmpty()) { return Senders.forbidden("by"); }
+if (request.writes(Bill.FORMAT)) {
+BillCommand first = isDryRun ? new BillCommand.CheckCards(id, user, false) : new CancelStay(id, user, isByHotel, reason, false);
+// The dry run of a cancelled stay tells how its refund stands.
+return Read.good(partitions -> Plan.submit(route, first).then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
+}
+TermsQuestion question = new TermsQuestion(id);
+return Read.good(partitions -> Plan.ask(route, question)
                 .then(() -> Plan.submit(
                         route,
                         new CancelReservation(id, reason, isDryRun, isByHotel ? Terms.OF_HOTEL : question.terms))));

@@ -1,5 +1,8 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.features.hotel.billing.PayBill;
+import io.windlass.features.hotel.state.Bill;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
 import io.windlass.features.hotel.rules.PayFromWallet;
@@ -50,7 +53,7 @@ final class Checkouts {
                         Paying.class,
                         form -> new Verb.Submit<>(
                                 RecordEndpoint.result(HotelDocuments.Payment.class),
-                                List.of(Success.CREATED, Success.PENDING),
+                                List.of(Success.CREATED, Success.DONE, Success.PENDING),
                                 request -> pay(form.read(request), request, payments)));
     }
 
@@ -64,13 +67,15 @@ final class Checkouts {
                     Malformed.FORBIDDEN, "account_id", "the token of an end user pays by card only: send return_url");
         }
         Reservation.Id id = paying.id;
-        return paying.accountId
-                .map(account -> intent(id, account, place -> new PayFromWallet(new PayReservation(id, account, place))))
-                .orElseGet(() -> {
-                    PaymentSettings.Ticket ticket = payments.ticket(request.tenant());
-                    String url = paying.returnUrl.orElseThrow();
-                    return intent(id, PaymentOrder.HOME, place -> new PayOnline(id, url, ticket, place));
-                });
+        String account = paying.accountId.orElse("");
+String url = paying.returnUrl.orElse("");
+String user = request.principal().user().orElse("");
+PaymentSettings.Ticket ticket = account.isEmpty() ? payments.ticket(request.tenant()) : PayBill.NO_TICKET;
+boolean hasBills = request.writes(Bill.FORMAT);
+return intent(id, paying.accountId.orElse(PaymentOrder.HOME), place -> {
+if (hasBills) { return new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket); }
+return account.isEmpty() ? new PayOnline(id, url, ticket, place) : new PayFromWallet(new PayReservation(id, account, place));
+});
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -1,5 +1,9 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.features.hotel.state.Arrivals.Guests;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Hotel;
@@ -35,12 +39,16 @@ sealed interface DeskQuestion extends Question<Hotels> {
         }
     }
 
-    /** Asks for a reservation. */
-    record ShowReservation(Reservation.Id id) implements DeskQuestion {
+    /** Asks for a reservation; an end user finds only its own. */
+record ShowReservation(Reservation.Id id, String user) implements DeskQuestion {
+static Read<Verb.Inquiry<Hotels>> of(Reservation.Id id, Request request) {
+Route route = Route.of(id.tenant(), id.reservationId());
+return Senders.user(request, Optional.empty()).then(user -> Read.good(new Verb.Inquiry<>(route, new ShowReservation(id, user)))); }
+
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             return Finding.found(
-                    committed.reservations.find(id).map(one -> Booking.of(one, committed)),
+                    committed.reservations.find(id).filter(one -> committed.bill(one).isOpenTo(user)).map(one -> Booking.of(one, committed)),
                     HotelRejection.RESERVATION_NOT_FOUND);
         }
     }
@@ -98,7 +106,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                 return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
             }
             List<Guests> inHouse = committed.stays.in(hotel.get().number(), date).stream()
-                    .filter(one -> one.status().isPaid() && one.status().holdsRooms())
+                    .filter(one -> one.status().holdsRooms()).filter(one -> one.status().isPaid() || committed.bill(one.reservation().get()).isConfirmed())
                     .toList();
             List<Reservation> arriving = inHouse.stream()
                     .filter(one -> one.checkIn().equals(date))
@@ -135,7 +143,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                 Hotels committed, Map<Integer, Integer> excess, List<Reservation> arriving) {
             List<Reservation> moved = new ArrayList<>();
             arriving.stream()
-                    .filter(one -> one.status() == Status.PAID)
+                    .filter(one -> one.status() != Status.CHECKED_IN)
                     .sorted(Comparator.comparingLong(committed::total))
                     .forEach(one -> {
                         int missing = excess.getOrDefault(one.roomType(), 0);
@@ -150,7 +158,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
 
     /** The arrivals of a day. */
     record Day(
-            @Property("The paid reservations that check in on this day.")
+            @Property("The confirmed reservations that check in on this day.")
             List<Arrival> arrivals,
 
             @Property("The arrivals to move to another hotel, cheapest first.")
@@ -179,7 +187,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
             String total,
 
-            @Property("PAID or CHECKED_IN.") Status status) {
+            @Property("PAID, CHECKED_IN, or PENDING if money is due.") Status status) {
         static Arrival of(Reservation one, Hotels committed) {
             Stay stay = one.stay();
             return new Arrival(

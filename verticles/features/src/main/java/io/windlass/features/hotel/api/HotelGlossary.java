@@ -7,7 +7,7 @@ public final class HotelGlossary {
     public static final Glossary GLOSSARY = Glossary.of("""
                     account_id: The wallet account that pays.
                     arrivals: The reservations that begin on that day.
-                    by: Who cancels; the hotel refunds in full and needs the scope operate.
+                    by: Who asks; the hotel waives the policy and needs the scope operate.
                     cancellation: The refund steps, by days before arrival.
                     check_in: The first night.
                     check_out: The morning of departure.
@@ -27,7 +27,7 @@ public final class HotelGlossary {
                     over_capacity: The reservations to move to another hotel, cheapest first.
                     overbooking_percent: The rooms sold beyond capacity, in percent.
                     rate: The price of a room for the night.
-                    reason: The reason, kept in the log.
+                    reason: The reason of the cancellation.
                     refund: The money that the guest gets back.
                     refund_percent: The refund in percent.
                     reservation_id: The id of the reservation, made by the server.
@@ -43,6 +43,7 @@ public final class HotelGlossary {
                     time_zone: The time zone of the hotel, which its dates are in.
                     total: The price of all nights and rooms.
                     transaction_id: The id of the transfer that paid it.
+                    user: The end user who owns the reservation.
                     HotelInventoryAnswer.nights: The number of nights that were changed.
                     """);
 

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Document;
@@ -23,8 +24,7 @@ final class ReservationWatcher implements Watcher<Hotels> {
         this.id = id;
     }
 
-    /** A request to watch. */
-    private record Watched(Reservation.Id id) {}
+    
 
     /** The message to the page. */
     record News(
@@ -38,16 +38,13 @@ final class ReservationWatcher implements Watcher<Hotels> {
     static Endpoint<Hotels> endpoint(String path) {
         return RecordEndpoint.get(625, path, Endpoint.Scope.READ, "Streams the status of a reservation")
                 .serves(
-                        Watched.class,
+                        Reservation.Id.class,
                         form -> new Verb.Watch<>(
                                 List.of(RecordEndpoint.result(News.class)),
-                                request -> Read.good(watching(form.read(request).id))));
+                                request -> watching(form.read(request), request)));
     }
 
-    private static Verb.Watching<Hotels> watching(Reservation.Id id) {
-        return new Verb.Watching<>(
-                new Verb.Inquiry<>(Route.of(id.tenant(), id.reservationId()), new DeskQuestion.ShowReservation(id)),
-                new ReservationWatcher(id));
+    private static Read<Verb.Watching<Hotels>> watching(Reservation.Id id, Request request) { return DeskQuestion.ShowReservation.of(id, request).then(first -> Read.good(new Verb.Watching<>(first, new ReservationWatcher(id))));
     }
 
     /** A draft that has expired is forgotten a day later. */

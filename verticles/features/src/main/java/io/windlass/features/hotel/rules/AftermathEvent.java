@@ -11,13 +11,6 @@ import io.windlass.kernel.rule.Moment;
 
 /** Events of refunds that are late or fail, and of disputed charges. */
 sealed interface AftermathEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /** The provider has reported on the refund or the charge of a reservation. */
     @Message(value = 0x068D, format = 3)
@@ -27,6 +20,9 @@ sealed interface AftermathEvent extends HotelEvent {
             state.channels().receive(cause.arrival());
             PaymentOutcome outcome = cause.outcome();
             Reservation.Id id = SettleReservation.id(outcome.key());
+if (state.bills.contains(id)) {
+// The bill has asked for a statement, which follows.
+return; }
             boolean isOfMovement = SettleReservation.movement(outcome.key()).isPresent()
                     || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
             if (isOfMovement) {

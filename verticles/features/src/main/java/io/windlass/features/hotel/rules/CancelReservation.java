@@ -1,5 +1,7 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.Charges;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -42,7 +44,8 @@ public record CancelReservation(Reservation.Id id, String reason, boolean isDryR
 
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
-        Optional<Reservation> found = state.reservations.find(id);
+        if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
+Optional<Reservation> found = state.reservations.find(id);
         if (found.isEmpty()) {
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
@@ -57,8 +60,7 @@ public record CancelReservation(Reservation.Id id, String reason, boolean isDryR
         if ((now.status() == Status.PENDING && !now.isOnline()) || folio.isPaying()) {
             return Outcome.refused(HotelRejection.PAYMENT_PENDING);
         }
-        boolean isLate = now.heldUntilNanos() <= moment.timeNanos();
-        if (now.status() == Status.EXPIRED || (now.status() == Status.DRAFT && isLate)) {
+        if (now.hasExpired(moment.timeNanos())) {
             return Outcome.refused(HotelRejection.DRAFT_EXPIRED);
         }
         long refund = now.status().isPaid() ? refund(state.total(now), moment) : 0;
@@ -112,7 +114,7 @@ public record CancelReservation(Reservation.Id id, String reason, boolean isDryR
                 .findFirst()
                 .map(Terms::percent)
                 .orElse(0);
-        return total / PERCENT * percent + total % PERCENT * percent / PERCENT;
+        return Charges.share(total, percent);
     }
 
     /** The reason of the first cancellation stands. */

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Changes a reservation with its folio, and orders its movements. Used by one event. */
+/** Applies the events of format 3 to a reservation and its folio. Used by one event. */
 final class Cashier {
     private final Hotels state;
     private final Moment moment;
@@ -243,13 +243,7 @@ final class Cashier {
     }
 
     private void refund(Movement payment, long amount, Kind kind) {
-        Movement refund = new Movement(
-                movements.size(),
-                kind,
-                payment.number(),
-                payment.party(),
-                amount,
-                Movement.Cause.NONE,
+        Movement refund = payment.refund(movements.size(), kind, payment.party(),
                 new Progress(State.ORDERED, 0, "", amount, 0));
         movements.add(refund);
         order(refund, payment.party());

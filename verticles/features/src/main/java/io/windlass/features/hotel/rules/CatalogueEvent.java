@@ -13,13 +13,6 @@ import java.util.List;
 
 /** Events of the catalogue that format 3 adds. */
 public sealed interface CatalogueEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /** A hotel left the catalogue. */
     @Message(value = 0x0691, format = 3)

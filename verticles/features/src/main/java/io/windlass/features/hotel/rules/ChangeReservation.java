@@ -1,5 +1,8 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.BillView;
+import java.time.LocalDate;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.hotel.state.Booking;
@@ -74,7 +77,8 @@ public record ChangeReservation(
     /** The first event of a change with a payment is outdated once the payment has an answer. */
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
-        Folio folio = state.folio(reservation());
+        if (state.bills.contains(reservation())) { return Outcome.answered(Bill.CHANGING_FORMAT); }
+Folio folio = state.folio(reservation());
         Reservation.Online page = folio.pending().map(Folio.PendingChange::page).orElse(Reservation.Online.NONE);
         return payment(folio)
                 .filter(one -> one.state() != Movement.State.ORDERED)
@@ -90,10 +94,10 @@ public record ChangeReservation(
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
-        if (tags.isPresent() && !Preconditions.hold(tags.get(), Booking.of(now, state))) {
+        if (tags.isPresent() && !Preconditions.hold(tags.get(), Booking.of(now, state)) && !Preconditions.hold(tags.get(), Booking.unbilled(now, state, BillView.NONE))) {
             return Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);
         }
-        Rebooking rebooking = new Rebooking(state, now, asked.wish());
+        Rebooking rebooking = new Rebooking(state, now, asked.wish(), LocalDate.EPOCH);
         Optional<Answer> refusal = rebooking.refusal(moment.timeNanos());
         if (refusal.isPresent()) {
             return Outcome.answered(refusal.get());
@@ -110,16 +114,11 @@ public record ChangeReservation(
         if (moved <= 0) {
             return Outcome.logged(new StayEvent.ReservationChanged(this, target, total, difference));
         }
-        int number = Movements.of(state, now).size();
-        Movement payment = new Movement(
-                number,
-                Movement.Kind.PAYMENT,
-                number,
-                payer(moment),
-                moved,
-                new Movement.Cause(fingerprint(), total),
-                new Movement.Progress(Movement.State.ORDERED, 0, "", moved, 0));
-        return Outcome.logged(new StayEvent.ChangePaying(this, target, payment.ordered(now.id(), payment.party())));
+        return Outcome.logged(new StayEvent.ChangePaying(this, target, order(Movements.of(state, now).size(), moved, total, moment))); }
+
+/** The payment of {@code amount} for this change, which leads to {@code total}. */
+public Movement order(int number, long amount, long total, Moment moment) {
+return Movement.payment(number, payer(moment), amount, new Movement.Cause(fingerprint(), total), reservation().movement(number));
     }
 
     /** The reason why the guest cannot pay {@code amount}, or get it back if it is negative. */
@@ -136,19 +135,17 @@ public record ChangeReservation(
                     ? Optional.of(Answer.rejected(HotelRejection.CHARGE_DISPUTED))
                     : Optional.empty();
         }
-        if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
+        return unpayable(state, amount, moment); }
+
+/** The reason why the payment of {@code amount} cannot be ordered. */
+public Optional<Answer> unpayable(Hotels state, long amount, Moment moment) {
+Reservation.Id id = reservation();
+if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
             String detail =
                     "the change costs " + state.money(id).format(amount) + " more: send account_id or return_url";
             return Optional.of(new Malformed(FieldType.INVALID_FIELD, "account_id", detail));
         }
-        if (asked.accountId().equals(Optional.of(id.hotelId().account()))) {
-            return Optional.of(HotelDocuments.ownAccount());
-        }
-        int place = payer(moment).partition();
-        return (asked.accountId().isPresent()
-                        ? TransferOrder.refusal(state.channels(), place)
-                        : PaymentOrder.refusal(state.channels(), place))
-                .map(Answer.class::cast);
+        return Movements.refusal(state, id, payer(moment));
     }
 
     private TransferOrder.Party payer(Moment moment) {
@@ -167,7 +164,7 @@ public record ChangeReservation(
     }
 
     /** A hash of the request, never 0. A retry draws another ticket. */
-    private long fingerprint() {
+    public long fingerprint() {
         Sink sink = new Sink(256);
         new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0, Optional.empty()).write(sink);
         return Hashes.sha256Of128(sink.toBytes()).high() | 1;

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.UnpaidRooms;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
@@ -15,16 +16,11 @@ record DraftEnded(EndDraft cause) implements HotelEvent {
         Reservation now = state.reservations.find(cause.id()).orElseThrow();
         if (now.status() == Status.EXPIRED) {
             state.reservations.remove(cause.id());
-            if (state.folios.contains(cause.id())) {
-                state.folios.remove(cause.id());
-            }
-        } else {
+            state.folios.removeIfPresent(cause.id());
+state.bills.removeIfPresent(cause.id());
+} else {
+state.bills.find(cause.id()).ifPresent(bill -> UnpaidRooms.count(state, now, bill.user(), -1));
             state.put(now.with(Status.EXPIRED, now.money()), moment);
         }
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.kernel.rule.Event;
+import java.util.function.Function;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
@@ -35,6 +37,10 @@ public record MakeDraft(
 
     /** Decides a draft that has a new idempotency key, or none. */
     public Outcome<Hotels> decide(Hotels state, Moment moment, Optional<CommandId> key) {
+return decide(state, moment, key, taxed -> taxed.taxes().isEmpty() ? taxed.drafted() : taxed); }
+
+/** Decides a draft, and logs the event that {@code event} makes of it. */
+public Outcome<Hotels> decide(Hotels state, Moment moment, Optional<CommandId> key, Function<StayEvent.DraftedWithTaxes, Event<Hotels>> event) {
         Optional<Hotel> hotel = state.hotel(new Hotel.Id(tenant, stay.hotelId()));
         if (hotel.isEmpty()) {
             return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
@@ -54,6 +60,6 @@ public record MakeDraft(
         }
         ReservationDrafted drafted = new ReservationDrafted(key, this, selling.prices());
         List<Tax> taxes = state.terms(hotel.get().id()).taxes();
-        return NightsPacked.before(taxes.isEmpty() ? drafted : new StayEvent.DraftedWithTaxes(drafted, taxes), state);
+        return NightsPacked.before(event.apply(new StayEvent.DraftedWithTaxes(drafted, taxes)), state);
     }
 }

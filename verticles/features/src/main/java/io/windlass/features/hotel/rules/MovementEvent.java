@@ -39,12 +39,7 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
     }
 
     /** The message that brought the report. */
-    ChannelCommand<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
+    @Override ChannelCommand<Hotels> cause();
 
     /** The result. */
     Verdict verdict();

@@ -1,5 +1,9 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.kernel.answer.Answer;
+import java.util.Optional;
+import io.windlass.features.payment.orders.PaymentOrder;
+import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
@@ -12,7 +16,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Builds the movements that decisions and events share. */
-final class Movements {
+public final class Movements {
     private Movements() {}
 
     /** The movements of a reservation, or those that stand for its payment and its refund. */
@@ -29,32 +33,18 @@ final class Movements {
         String reference = isRefused && !now.isOnline()
                 ? now.id().reservationId()
                 : now.id().transaction(attempt);
-        Movement paid = new Movement(
-                0,
-                Kind.PAYMENT,
-                0,
-                now.account(),
-                total,
-                Movement.Cause.NONE,
-                new Progress(State.SUCCEEDED, 1, reference, total, 0));
-        Progress refused =
-                new Progress(now.isOnline() ? State.FAILED : State.OPEN, 1, now.transactionId(), money.refund(), 0);
-        return isRefused
-                ? List.of(
-                        paid,
-                        new Movement(
-                                1,
-                                Kind.CANCELLATION_REFUND,
-                                0,
-                                now.account(),
-                                money.refund(),
-                                Movement.Cause.NONE,
-                                refused))
-                : List.of(paid);
+        Movement paid = Movement.payment(0, now.account(), total, Movement.Cause.NONE, reference).with(State.SUCCEEDED);
+Progress refused = new Progress(now.isOnline() ? State.FAILED : State.OPEN, 1, now.transactionId(), money.refund(), 0);
+return isRefused ? List.of(paid, paid.refund(1, Kind.CANCELLATION_REFUND, now.account(), refused)) : List.of(paid);
     }
 
     /** Replaces the partition 0, which stands for the hotel's own. */
-    static TransferOrder.Party located(TransferOrder.Party party, Moment moment) {
+    public static TransferOrder.Party located(TransferOrder.Party party, Moment moment) {
         return party.partition() == 0 ? new TransferOrder.Party(party.accountId(), moment.partition()) : party;
     }
+
+/** The reason why no payment can be ordered from an account, or from a card if its id is empty. */
+public static Optional<Answer> refusal(Hotels state, Reservation.Id id, TransferOrder.Party payer) {
+if (payer.accountId().equals(id.hotelId().account())) { return Optional.of(HotelDocuments.ownAccount()); }
+return (payer.accountId().isEmpty() ? PaymentOrder.refusal(state.channels(), payer.partition()) : TransferOrder.refusal(state.channels(), payer.partition())).map(Answer.class::cast); }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.kernel.rule.Event;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -18,13 +19,8 @@ record NightsPacked(PackNights cause) implements HotelEvent {
         state.nights.pack(cause.ids(), moment.sequence());
     }
 
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
-    }
-
     /** Logs {@code event}, behind the first of these events. A log of format 2 has it alone. */
-    static Outcome<Hotels> before(HotelEvent event, Hotels state) {
+    static Outcome<Hotels> before(Event<Hotels> event, Hotels state) {
         return state.nights.isPacking()
                 ? Outcome.logged(event)
                 : new Outcome.Logged<>(List.of(new NightsPacked(new PackNights(List.of())), event), List.of(event));

@@ -31,6 +31,9 @@ record OnlineSettled(SettleOnline cause, long total, Online online) implements H
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.channels().receive(cause.arrival());
+if (state.bills.contains(cause.id())) {
+// The bill has asked for a statement, which follows.
+return; }
         Reservation now = state.reservations.find(cause.id()).orElseThrow();
         PaymentOutcome outcome = cause.outcome();
         if (now.status() == Status.PENDING) {
@@ -95,10 +98,5 @@ record OnlineSettled(SettleOnline cause, long total, Online online) implements H
         return cause.outcome().news() == News.GIVEN_BACK
                 ? CancelReservation.outcomeKey(cause.id())
                 : PayReservation.outcomeKey(cause.id());
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

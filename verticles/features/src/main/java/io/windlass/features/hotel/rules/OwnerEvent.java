@@ -17,13 +17,6 @@ import java.util.function.BooleanSupplier;
 
 /** Events of a hotel, its rooms and prices. */
 public sealed interface OwnerEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /**
      * A hotel was added or changed. The answer waits until its account is open.

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
@@ -16,7 +17,8 @@ final class Payable {
 
     /** The outcome if the reservation is paid, being paid or not payable; otherwise empty. */
     static Optional<Outcome<Hotels>> outcome(Hotels state, Reservation.Id id, Moment moment) {
-        Optional<Reservation> found = state.reservations.find(id);
+        if (state.bills.contains(id)) { return Optional.of(Outcome.answered(Bill.CHANGING_FORMAT)); }
+Optional<Reservation> found = state.reservations.find(id);
         if (found.isEmpty()) {
             return refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
@@ -34,7 +36,7 @@ final class Payable {
         if (now.status() == Status.CANCELLED) {
             return refused(HotelRejection.ALREADY_CANCELLED);
         }
-        return now.status() == Status.EXPIRED || now.heldUntilNanos() <= moment.timeNanos()
+        return now.hasExpired(moment.timeNanos())
                 ? refused(HotelRejection.DRAFT_EXPIRED)
                 : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -24,7 +26,8 @@ public final class Rebooking {
     private final Hotels state;
     private final Reservation now;
     private final Hotel hotel;
-    private final Folio folio;
+    private final Bill bill;
+private final LocalDate firstOpen;
     private final Stay stay;
     private final Optional<RoomType> type;
 
@@ -45,12 +48,14 @@ public final class Rebooking {
             @Property("The guest, who is replaced as a whole.")
             Optional<Stay.Guest> guest) {}
 
-    public Rebooking(Hotels state, Reservation now, Wish wish) {
+    /** A change that leaves the nights before {@code firstOpen} alone. */
+public Rebooking(Hotels state, Reservation now, Wish wish, LocalDate firstOpen) {
         Stay old = now.stay();
         this.state = state;
-        this.now = now;
+        this.bill = state.bill(now);
+this.now = bill.asPaid(now);
         this.hotel = state.hotels.find(now.id().hotelId()).orElseThrow();
-        this.folio = state.folio(now.id());
+        this.firstOpen = firstOpen;
         this.stay = new Stay(
                 old.hotelId(),
                 wish.roomType.orElse(old.roomType()),
@@ -66,7 +71,7 @@ public final class Rebooking {
         return ofStatus(nowNanos).or(() -> ofDates(hotel.today(nowNanos))).or(this::ofRooms);
     }
 
-    /** The stay after the change. Nights keep their price unless they need more rooms. */
+    /** The stay after the change. Nights that need more rooms have today's price. */
     public Folio.Target target() {
         List<Reservation.Price> prices = new ArrayList<>();
         for (Offer night : selling().nights()) {
@@ -82,7 +87,7 @@ public final class Rebooking {
 
     private Optional<Answer> ofStatus(long nowNanos) {
         return switch (now.status()) {
-            case PAID, CHECKED_IN -> refusedIf(folio.isPaying(), HotelRejection.PAYMENT_PENDING);
+            case PAID, CHECKED_IN -> refusedIf(bill.has(one -> one.payment().state() == Movement.State.ORDERED), HotelRejection.PAYMENT_PENDING);
             case DRAFT -> refusedIf(now.heldUntilNanos() <= nowNanos, HotelRejection.DRAFT_EXPIRED);
             case EXPIRED -> refusedIf(true, HotelRejection.DRAFT_EXPIRED);
             case PENDING -> refusedIf(true, HotelRejection.PAYMENT_PENDING);
@@ -121,7 +126,8 @@ public final class Rebooking {
     }
 
     private boolean needsMore(Offer night) {
-        return Folio.Target.of(now).rooms(night.night().id()) < stay.rooms();
+        Night.Id id = night.night().id();
+return !id.date().isBefore(firstOpen) && Folio.Target.of(now).rooms(id) < stay.rooms();
     }
 
     private Selling selling() {
@@ -134,11 +140,9 @@ public final class Rebooking {
         Night night = offer.night();
         Stay old = now.stay();
         boolean isOtherType = !stay.roomType().equals(old.roomType());
-        boolean isOtherArrival = isOtherType || !stay.checkIn().equals(old.checkIn());
+        boolean isOtherArrival = (isOtherType && !old.checkIn().isBefore(firstOpen)) || !stay.checkIn().equals(old.checkIn());
         boolean isOtherDeparture = isOtherType || !stay.checkOut().equals(old.checkOut());
-        int own = Math.max(
-                Folio.Target.of(now).rooms(night.id()),
-                folio.pending().map(change -> change.target().rooms(night.id())).orElse(0));
+        int own = bill.held(night.id());
         Night.Terms terms = night.terms();
         return new Offer(
                 hotel,

@@ -33,7 +33,7 @@ public record RequestedChange(
         @Property(value = "The total that the guest has agreed to.", example = "450.00", type = AmountType.class)
         Optional<String> expectedTotal) {
     /** The refusal of a total that is not the expected one. */
-    Optional<Answer> unexpected(Denomination money, long total) {
+    public Optional<Answer> unexpected(Denomination money, long total) {
         Read<Long> expected = money.units("expected_total", expectedTotal.orElse("0"));
         if (expected instanceof Read.Bad<Long> bad) {
             return Optional.of(bad.why());

@@ -64,9 +64,4 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
                 refund == 0 ? Answer.Success.DONE : Answer.Success.PENDING,
                 new HotelDocuments.Cancellation(cause.id(), Status.CANCELLED, shown));
     }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
-    }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param nights the price of a room in each night
  */
 @Message(value = 0x0685, format = 2)
-record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reservation.Price> nights)
+public record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reservation.Price> nights)
         implements HotelEvent {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -61,17 +61,12 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
                 HotelDocuments.draft(id, taxes, draft.stay().rooms(), nights, end(moment), state.money(id), moment));
     }
 
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
-
-    Command<Hotels> cause() {
+    @Override public Command<Hotels> cause() {
         return key.<Command<Hotels>>map(id -> new MakeDraftOnce(id, draft)).orElse(draft);
     }
 
     /** A restored node gives out sequences again, so format 3 mixes the time into the id. */
-    Reservation.Id id(Hotels state, Moment moment) {
+    public Reservation.Id id(Hotels state, Moment moment) {
         long sequence = moment.sequence();
         long number = state.nights.wasPacking(sequence) ? Hashes.mix(sequence) ^ moment.timeNanos() : sequence;
         return Reservation.Id.of(draft.tenant(), draft.stay().hotelId(), number);

@@ -51,9 +51,4 @@ record ReservationPaying(PayReservation cause, long total, int attempt) implemen
                 total == 0 ? Answer.Success.CREATED : Answer.Success.PENDING,
                 HotelDocuments.payment(cause.id(), status, shown, attempt, moment.position()));
     }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
-    }
 }

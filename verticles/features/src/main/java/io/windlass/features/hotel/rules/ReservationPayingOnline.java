@@ -59,9 +59,4 @@ record ReservationPayingOnline(PayOnline cause, long total, int attempt) impleme
                         HotelDocuments.online(
                                 cause.id(), Status.PENDING, shown, attempt, state.page(page()), moment.position()));
     }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
-    }
 }

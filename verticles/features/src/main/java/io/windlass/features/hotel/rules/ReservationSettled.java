@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param attempt the number of the transfer within the reservation
  */
 @Message(value = 0x0689, format = 2)
-record ReservationSettled(SettleReservation cause, boolean isRefund, long amount, int attempt)
+public record ReservationSettled(SettleReservation cause, boolean isRefund, long amount, int attempt)
         implements HotelEvent, EndingEvent<Hotels> {
     @Override
     public void evolve(Hotels state, Moment moment) {
@@ -72,10 +72,5 @@ record ReservationSettled(SettleReservation cause, boolean isRefund, long amount
     @Override
     public Key outcomeKey() {
         return isRefund ? CancelReservation.outcomeKey(cause.id()) : PayReservation.outcomeKey(cause.id());
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

@@ -26,7 +26,7 @@ record SettleOnline(Arrival arrival, PaymentOutcome outcome) implements HotelCom
 
     @Override
     public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
-        if (SettleReservation.movement(outcome.subject()).isPresent()) {
+        if (SettleReservation.movement(outcome.subject()).isPresent() && !state.bills.contains(id())) {
             return Outcome.logged(MovementEvent.CardMovementSettled.of(this, state.folio(id())));
         }
         Reservation now = state.reservations.find(id()).orElseThrow();

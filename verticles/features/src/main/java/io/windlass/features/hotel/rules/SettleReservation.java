@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Receives the wallet's outcome of a payment or a refund. */
 @Message(value = SettleReservation.NUMBER, format = 2)
-record SettleReservation(Arrival arrival, TransferOutcome outcome) implements HotelCommand, ChannelCommand<Hotels> {
+public record SettleReservation(Arrival arrival, TransferOutcome outcome) implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060A;
 
     @Override
@@ -40,12 +40,12 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome) implements Ho
     }
 
     /** The subject of the order for a {@link Movement}: a further space, and its number. */
-    static String subject(Reservation.Id id, int movement) {
+    public static String subject(Reservation.Id id, int movement) {
         return subject(id) + " " + movement;
     }
 
     /** The number of the movement in a subject. */
-    static Optional<Integer> movement(String subject) {
+    public static Optional<Integer> movement(String subject) {
         return Stream.of(subject.split(" ", -1)).skip(2).findFirst().map(Integer::valueOf);
     }
 
@@ -55,7 +55,7 @@ record SettleReservation(Arrival arrival, TransferOutcome outcome) implements Ho
     }
 
     /** The reservation of a {@link #subject}. */
-    static Reservation.Id id(String subject) {
+    public static Reservation.Id id(String subject) {
         String[] words = subject.split(" ", -1);
         return new Reservation.Id(Integer.parseInt(words[0]), words[1]);
     }

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.rules;
 
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -26,7 +27,8 @@ public sealed interface StayCommand extends HotelCommand {
     record NoteAttendance(Reservation.Id id, Reservation.Status status) implements StayCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            Optional<Reservation> found = state.reservations.find(id);
+            if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
+Optional<Reservation> found = state.reservations.find(id);
             if (found.isEmpty()) {
                 return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
             }
@@ -37,7 +39,7 @@ public sealed interface StayCommand extends HotelCommand {
             if (now.status() != (status == Status.CHECKED_OUT ? Status.CHECKED_IN : Status.PAID)) {
                 return Outcome.answered(HotelRejection.wrongStatus(now.status()));
             }
-            LocalDate today = state.hotels.find(id.hotelId()).orElseThrow().today(moment.timeNanos());
+            LocalDate today = state.today(id, moment.timeNanos());
             if (today.isBefore(now.stay().checkIn())) {
                 return Outcome.refused(HotelRejection.STAY_NOT_BEGUN);
             }
@@ -88,7 +90,8 @@ public sealed interface StayCommand extends HotelCommand {
     record RepeatRefunds(Reservation.Id id, Optional<TransferOrder.Party> account) implements StayCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            Optional<Reservation> found = state.reservations.find(id);
+            if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
+Optional<Reservation> found = state.reservations.find(id);
             if (found.isEmpty()) {
                 return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
             }

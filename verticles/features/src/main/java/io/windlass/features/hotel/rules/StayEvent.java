@@ -19,13 +19,6 @@ import java.util.function.BooleanSupplier;
 
 /** Events of reservations that format 3 adds. */
 public sealed interface StayEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /** Rooms are held at a hotel that has taxes or fees. */
     @Message(value = 0x0695, format = 3)

@@ -12,9 +12,4 @@ record TidingsNoted(NoteTidings cause) implements HotelEvent {
     public void evolve(Hotels state, Moment moment) {
         state.tidings.attempted(cause.sequence(), cause.isDone(), moment.timeNanos());
     }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
-    }
 }

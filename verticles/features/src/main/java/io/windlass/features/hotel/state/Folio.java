@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A reservation's data of format 3. Most reservations have none.
+ * A reservation's data of format 3. Its {@link Bill} replaces it.
  *
  * <p>From the first change of its price on, {@code movements} has all money of the reservation: its
  * payments that were made, less the refunds of changes, add up to its total.

@@ -40,10 +40,16 @@ public enum HotelRejection implements Rejection {
     STAY_ENDED(1_614, 409, Retry.NEVER, "The day of departure is past at the hotel"),
     /** The total differs from the one that the request expects. */
     PRICE_CHANGED(1_615, 409, Retry.NEVER, "The total is not the expected one"),
-    /** The folio is full. */
-    TOO_MANY_CHANGES(1_616, 409, Retry.NEVER, "The reservation has 20 payments and refunds: its price cannot change"),
+    /** The bill is full. */
+    TOO_MANY_CHANGES(1_616, 409, Retry.NEVER, "The reservation has too many payments or lines: book another stay"),
     /** The card payment of a change ended without a charge. */
-    CHANGE_NOT_PAID(1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was");
+    CHANGE_NOT_PAID(1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was"),
+/** The tenant has gone live since the payment. */
+PAID_WITH_TEST_MONEY(1_620, 409, Retry.NEVER, "The stay was paid with test money: pay it again"),
+/** The user has reached {@link UnpaidRooms#MAX}. */
+TOO_MANY_UNPAID_ROOMS(1_623, 409, Retry.LATER, "A user holds at most 10 unpaid rooms of a hotel: pay or cancel"),
+/** Format 3 does not record whether an account had paid a stay that was cancelled without a refund. */
+PAYMENT_UNKNOWN(1_626, 409, Retry.NEVER, "An earlier version cancelled the stay: refund it by a transfer");
 
     private final Terms terms;
 

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.kernel.effect.Retry;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
@@ -38,7 +39,7 @@ public final class Hotels implements ChannelState, ArchiveState {
                     CHANNELS.all(),
                     ARCHIVE.all(),
                     Nights.TABLES,
-                    List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES))
+                    List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES, Bill.ROWS, UnpaidRooms.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -67,7 +68,10 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final DecidedIds changes;
     public final Records<Hotel.Id, HotelTerms> terms;
     public final Records<Reservation.Id, Folio> folios;
-    public final GuestIndex byEmail;
+    public final Records<Reservation.Id, Bill> bills;
+final Records<UnpaidRooms.Id, UnpaidRooms> unpaidRooms;
+public final GuestIndex byUser;
+public final GuestIndex byEmail;
     public final GuestIndex byAccount;
     public final GuestIndex byTenant;
     public final Agenda agenda;
@@ -98,7 +102,9 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.changes = new DecidedIds(source, CHANGES);
         this.terms = HotelTerms.ROWS.in(source);
         this.folios = Folio.ROWS.in(source);
-        this.agenda = new Agenda(reservations, folios);
+        this.bills = Bill.ROWS.in(source);
+this.unpaidRooms = UnpaidRooms.ROWS.in(source);
+this.agenda = new Agenda(reservations, folios, bills);
 
         // The order is a disk format.
         this.byEmail =
@@ -106,7 +112,8 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.byAccount =
                 new GuestIndex(reservations, archive, one -> one.money().accountId());
         this.byTenant = new GuestIndex(reservations, archive, one -> GuestIndex.ANYONE);
-        archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios);
+        this.byUser = new GuestIndex(reservations, archive, one -> bills.find(one.id()).map(Bill::user).orElse(""));
+archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios).with(bills);
         archive.add(
                 nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
     }
@@ -156,8 +163,14 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** The price of a reservation with its taxes and fees, in minor units. */
     public long total(Reservation one) {
-        return Tax.total(folio(one.id()).taxes(), one.nights(), one.stay().rooms());
-    }
+        return bill(one).total(); }
+
+/** The stored bill of a reservation, or the one that its other rows stand for. */
+public Bill bill(Reservation one) {
+return bills.find(one.id()).orElseGet(() -> new FirstBill(one, folio(one.id()), aftermath(one.id())).bill()); }
+
+/** The date at a reservation's hotel. For decisions and questions only. */
+public LocalDate today(Reservation.Id id, long nowNanos) { return hotels.find(id.hotelId()).orElseThrow().today(nowNanos); }
 
     /** Whether the guest's bank holds a payment of a reservation. */
     public boolean isDisputed(Reservation.Id id) {
@@ -191,7 +204,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         }
         reservations.put(reservation);
         if (before != reservation.status()) {
-            Tidings.of(reservation, moment).ifPresent(tidings::put);
+            Tidings.event(reservation.status()).ifPresent(event -> announce(reservation.id(), event, moment));
         }
     }
 
@@ -201,7 +214,8 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** Queues a webhook. An event queues at most one. */
     public void announce(Reservation.Id id, String event, Moment moment) {
-        tidings.put(Tidings.of(id, event, moment));
+        Optional<Tidings.Snapshot> snapshot = bills.find(id).map(bill -> new Tidings.Snapshot(reservations.find(id).orElseThrow(), bill));
+tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()), snapshot));
     }
 
     /** The address where the guest pays. */
@@ -210,9 +224,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     }
 
     private boolean isFinished(Reservation one, long nowNanos) {
-        return hasEnded(one, nowNanos)
-                && one.releaseNanos() == NEVER
-                && folio(one.id()).isSettled();
+        return bills.find(one.id()).map(bill -> hasEnded(bill.asPaid(one), nowNanos) && bill.isSettled()).orElseGet(() -> hasEnded(one, nowNanos) && one.releaseNanos() == NEVER && folio(one.id()).isSettled());
     }
 
     /** Whether a stay is over or cancelled, and no refund is under way or refused. */

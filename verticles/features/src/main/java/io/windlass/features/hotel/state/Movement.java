@@ -9,9 +9,9 @@ import io.windlass.kernel.table.Key;
 import java.util.Optional;
 
 /**
- * A payment or a refund of a changed reservation.
+ * A payment or a refund of a reservation.
  *
- * @param number its index in the {@link Folio}
+ * @param number its place among the movements of the reservation
  * @param payment the number of the payment that a refund comes from; a payment's own number
  * @param party the guest's account; for a card an empty id and the partition of payments
  * @param amount the minor units that the reservation calls for
@@ -97,7 +97,15 @@ public record Movement(
             @Property(value = "The id of the transfer, or of the payment or refund by card.", example = "h1:1k9x-c1")
             String reference) {}
 
-    public State state() {
+    /** A payment that is ordered. */
+public static Movement payment(int number, TransferOrder.Party payer, long amount, Cause change, String reference) {
+return new Movement(number, Kind.PAYMENT, number, payer, amount, change, new Progress(State.ORDERED, 1, reference, amount, 0)); }
+
+/** A refund of this payment. */
+public Movement refund(int place, Kind purpose, TransferOrder.Party to, Progress attempt) {
+return new Movement(place, purpose, number, to, attempt.moved, Cause.NONE, attempt); }
+
+public State state() {
         return progress.state;
     }
 
@@ -136,7 +144,7 @@ public record Movement(
     /** The next attempt. It needs an id of its own, since a refusal is final for an id. */
     public Movement ordered(Reservation.Id id, TransferOrder.Party to) {
         int attempt = progress.attempts + 1;
-        String reference = id.reservationId() + "-c" + number + (attempt == 1 ? "" : "." + attempt);
+        String reference = id.movement(number) + (attempt == 1 ? "" : "." + attempt);
         return new Movement(
                 number,
                 kind,

@@ -53,7 +53,10 @@ public record Reservation(
             return reservationId + "-" + attempt;
         }
 
-        public Hotel.Id hotelId() {
+        /** The id of a refund, or of the payment for a change. */
+public String movement(int number) { return reservationId + "-c" + number; }
+
+public Hotel.Id hotelId() {
             return new Hotel.Id(tenant, reservationId.substring(0, reservationId.indexOf(':')));
         }
 
@@ -66,7 +69,7 @@ public record Reservation(
     public record Price(LocalDate date, long rate) {}
 
     /**
-     * The payment of a reservation and its refund.
+     * The newest attempt to pay a reservation. Without a {@link Bill} it has the refund too.
      *
      * @param accountId the guest's account; empty before the payment
      * @param partition the partition of that account, or of payments
@@ -164,7 +167,7 @@ public record Reservation(
         /** The rooms are held until the draft expires. */
         @Code(1)
         DRAFT,
-        /** The payment is in progress. */
+        /** The payment is in progress, or a confirmed stay lacks money. */
         @Code(2)
         PENDING,
         /** The payment succeeded. */
@@ -236,7 +239,10 @@ public record Reservation(
         return money.online.attempt != 0;
     }
 
-    /** Whether the checkout page is open. */
+    /** Whether it is a draft whose hold has ended. */
+public boolean hasExpired(long nowNanos) { return status == Status.EXPIRED || (status == Status.DRAFT && heldUntilNanos <= nowNanos); }
+
+/** Whether the checkout page is open. */
     public boolean hasPage() {
         return status == Status.PENDING && money.online.isOpen;
     }

@@ -67,30 +67,33 @@ public record Tax(String name, long millionths, long perNight) {
 
     /** The price of a stay with its taxes and fees, in minor units. */
     public static long total(List<Tax> taxes, List<Reservation.Price> nights, int rooms) {
-        long total = Reservation.total(nights, rooms);
+        return total(taxes, Reservation.total(nights, rooms), nights.size() * rooms); }
+
+static long total(List<Tax> taxes, long price, int roomNights) { long total = price;
         for (Tax tax : taxes) {
-            total += tax.amount(nights, rooms);
+            total += tax.amount(price, roomNights);
         }
         return total;
     }
 
     /** The lines that add up to {@link #total}. */
     public static Lines lines(List<Tax> taxes, List<Reservation.Price> nights, int rooms, Denomination money) {
-        if (taxes.isEmpty()) {
+        return lines(taxes, Reservation.total(nights, rooms), nights.size() * rooms, money); }
+
+static Lines lines(List<Tax> taxes, long price, int roomNights, Denomination money) { if (taxes.isEmpty()) {
             return new Lines(Optional.empty(), Optional.empty());
         }
         return new Lines(
-                Optional.of(money.format(Reservation.total(nights, rooms))),
+                Optional.of(money.format(price)),
                 Optional.of(taxes.stream()
-                        .map(tax -> new Line(tax.name, money.format(tax.amount(nights, rooms))))
+                        .map(tax -> new Line(tax.name, money.format(tax.amount(price, roomNights))))
                         .toList()));
     }
 
     /** Rounds half up, once for the stay. The price is split so that no product overflows. */
-    private long amount(List<Reservation.Price> nights, int rooms) {
-        long price = Reservation.total(nights, rooms);
+    private long amount(long price, int roomNights) {
         return price / WHOLE * millionths
                 + (price % WHOLE * millionths + WHOLE / 2) / WHOLE
-                + perNight * nights.size() * rooms;
+                + perNight * roomNights;
     }
 }

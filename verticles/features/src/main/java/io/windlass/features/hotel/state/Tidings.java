@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.kernel.record.Since;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.effect.Announcement;
@@ -16,13 +17,15 @@ import java.util.Optional;
  * @param sequence the sequence of the event that caused it
  * @param event the event name
  */
-public record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry)
+public record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry, @Since(4) Optional<Snapshot> snapshot)
         implements WebhookOutbox.Pending<Tidings> {
     static final RecordTable<Long, Tidings> ROWS = RecordTable.of("reservation-tidings", Long.class, Tidings.class);
 
-    /** The webhook for a reservation whose status has just changed. */
-    public static Optional<Tidings> of(Reservation now, Moment moment) {
-        Optional<String> event = switch (now.status()) {
+    /** The reservation as the event has left it. */
+public record Snapshot(Reservation reservation, Bill bill) {}
+
+/** The name of the event for a new status. */
+public static Optional<String> event(Reservation.Status status) { return switch (status) {
             case PAID -> Optional.of(HotelWebhooks.PAID);
             case CANCELLED -> Optional.of(HotelWebhooks.CANCELLED);
             case CHECKED_IN -> Optional.of(HotelWebhooks.CHECKED_IN);
@@ -30,11 +33,7 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
             case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
             case DRAFT, PENDING, EXPIRED -> Optional.empty();
         };
-        return event.map(name -> of(now.id(), name, moment));
-    }
-
-    static Tidings of(Reservation.Id id, String event, Moment moment) {
-        return new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()));
+        
     }
 
     /** Whether it tells of a cancellation whose refund by card may still turn out lower. */
@@ -50,18 +49,20 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
                         .anyMatch(one -> one.isByCard() && one.state() == Movement.State.ORDERED);
     }
 
-    /** The webhook, with the reservation as it is committed. */
+    /** The webhook. One that format 3 has queued has the reservation as it is committed. */
     public Announcement announcement(Hotels committed) {
         return new Announcement(reservation.tenant(), messageId(), event, booking(committed));
     }
 
     private Document booking(Hotels committed) {
-        return Booking.of(committed.reservations.find(reservation).orElseThrow(), committed);
+        return snapshot.map(then -> Booking.of(then.reservation, then.bill, committed.money(reservation), true)).orElseGet(() -> {
+Reservation now = committed.reservations.find(reservation).orElseThrow();
+return committed.bills.find(reservation).map(bill -> Booking.of(now, bill, committed.money(reservation), true)).orElseGet(() -> Booking.unbilled(now, committed, BillView.NONE)); });
     }
 
     /** Hashes the reservation id, which may be too long for a message id. */
     private String messageId() {
-        boolean happensOnce = event.equals(HotelWebhooks.PAID) || event.equals(HotelWebhooks.CANCELLED);
+        boolean happensOnce = (event.equals(HotelWebhooks.PAID) && snapshot.isEmpty()) || event.equals(HotelWebhooks.CANCELLED);
         HexFormat hex = HexFormat.of();
         Id128 hash = reservation.hash();
         return hex.toHexDigits(hash.high())
@@ -73,6 +74,6 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
 
     @Override
     public Tidings with(Retry next) {
-        return new Tidings(sequence, reservation, event, next);
+        return new Tidings(sequence, reservation, event, next, snapshot);
     }
 }

@@ -1,5 +1,11 @@
-package io.windlass.features.hotel.rules;
+package io.windlass.features.hotel;
 
+import io.windlass.features.hotel.billing.BillCommand;
+import io.windlass.features.hotel.rules.PackNights;
+import io.windlass.features.hotel.rules.EndDraft;
+import io.windlass.features.hotel.rules.CancelReservation;
+import io.windlass.features.hotel.rules.StayCommand;
+import io.windlass.features.hotel.rules.AftermathCommand;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.RefusedRefunds;
@@ -9,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the commands that the leader sends by itself. */
-public final class DueCommands {
+final class DueCommands {
     private static final int DUE_MAX = 1_000;
 
     private DueCommands() {}
 
-    public static List<Command<Hotels>> of(Hotels committed, Deadlines deadlines) {
+    static List<Command<Hotels>> of(Hotels committed, Deadlines deadlines) {
         List<Command<Hotels>> due = new ArrayList<>();
         for (RefusedRefunds.Refused one : committed.refused.due(committed, deadlines, DUE_MAX)) {
             due.add(
@@ -37,7 +43,8 @@ public final class DueCommands {
                 .retries(deadlines, DUE_MAX)
                 .map(StayCommand.RetryOpenRefunds::new)
                 .forEach(due::add);
-        due.addAll(committed.archive().due(deadlines));
+        committed.agenda.bills(deadlines, DUE_MAX).map(BillCommand.TendBill::new).forEach(due::add);
+due.addAll(committed.archive().due(deadlines));
         return due;
     }
 }

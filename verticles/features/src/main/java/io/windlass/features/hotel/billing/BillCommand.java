@@ -1,0 +1,146 @@
+package io.windlass.features.hotel.billing;
+
+import io.windlass.features.hotel.state.RoomType;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.record.Message;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.rules.Movements;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Tender;
+import java.util.Optional;
+import io.windlass.kernel.rule.Outcome;
+import java.time.LocalDate;
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation.Status;
+/** A command about one reservation and its bill. */
+public sealed interface BillCommand extends RecordCommand<Hotels>
+        permits PayBill, AmendStay, CancelStay, BillCommand.AttendStay, BillCommand.CheckCards, BillCommand.RefundAgain, BillCommand.TendBill, BillCommand.EraseGuest {
+    Reservation.Id reservation();
+
+    /** The end user who sends it; empty for a key. */
+    default String user() {
+        return "";
+    }
+
+    /** Decides for a reservation that exists, and that the sender may reach. */
+    Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment);
+
+    @Override
+    default boolean isFreeing() {
+        return !isOpening();
+    }
+
+    /** An order of format 3 must have its answer before a bill takes over. */
+    @Override
+    default Outcome<Hotels> decide(Hotels state, Moment moment) {
+        Optional<Reservation> found = state.reservations.find(reservation());
+        Optional<Bill> bill = found.map(state::bill).filter(one -> one.isOpenTo(user()));
+        if (bill.isEmpty()) {
+            return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
+        }
+        Reservation now = found.get();
+        boolean isMoving = !state.bills.contains(now.id())
+                && ((now.status() == Status.PENDING && !now.hasPage())
+                        || now.money().giving() == Reservation.Giving.OPEN
+                        || state.folio(now.id()).has(Movement.State.ORDERED));
+        return isMoving ? Outcome.answered(Bill.CHANGING_FORMAT) : decideOn(state, now, bill.get(), moment);
+    }
+
+    /** Records that a guest has arrived, also after a no-show, has left, or has not come. */
+    @Message(value = 0x0627, format = 4)
+    record AttendStay(Reservation.Id reservation, Status status) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            Status from = bill.asPaid(now).status();
+            if (from == status) {
+                return Outcome.answered(Answer.done(new HotelDocuments.Attendance(reservation, status)));
+            }
+            if (status == Status.CHECKED_OUT ? from != Status.CHECKED_IN : from != Status.PAID && from != Status.NO_SHOW) {
+                return Outcome.answered(HotelRejection.wrongStatus(now.status()));
+            }
+            LocalDate today = state.today(reservation, moment.timeNanos());
+            if (today.isBefore(now.stay().checkIn())) {
+                return Outcome.refused(HotelRejection.STAY_NOT_BEGUN);
+            }
+            Optional<HotelRejection> refusal = status == Status.CHECKED_IN ? ofArrival(state, now, bill, today) : Optional.empty();
+            return refusal.map(Outcome::<Hotels>refused).orElseGet(() -> Outcome.logged(new BillEvent.StayAttended(this, today)));
+        }
+
+        private Optional<HotelRejection> ofArrival(Hotels state, Reservation now, Bill bill, LocalDate today) {
+            Stay stay = now.stay();
+            if (today.isAfter(stay.checkOut())) {
+                return Optional.of(HotelRejection.STAY_ENDED);
+            }
+            if (bill.has(one -> one.isTest() && one.isAsked())) {
+                return Optional.of(HotelRejection.PAYMENT_PENDING);
+            }
+            if (bill.due() > 0 && bill.has(one -> one.standing().mode() == PaymentOutcome.Mode.VOID && one.payment().state() != Movement.State.FAILED)) {
+                return Optional.of(HotelRejection.PAID_WITH_TEST_MONEY);
+            }
+            Hotel hotel = state.hotels.find(reservation.hotelId()).orElseThrow();
+            RoomType type = state.roomTypes.find(new RoomType.Id(reservation.tenant(), stay.hotelId(), stay.roomType())).orElseThrow();
+            boolean isResold = now.status() == Status.NO_SHOW
+                    && today.datesUntil(stay.checkOut()).anyMatch(date -> state.offer(hotel, type, date).left() < stay.rooms());
+            return Optional.of(HotelRejection.SOLD_OUT).filter(any -> isResold);
+        }
+    }
+
+    /**
+     * Asks payments for what they do not report by themselves: the refunds of a card from before its bill, and at the
+     * arrival whether test money still counts.
+     */
+    @Message(value = 0x062A, format = 4)
+    record CheckCards(Reservation.Id reservation, String user, boolean isArrival) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            boolean isInDoubt = (isArrival || !state.bills.contains(reservation))
+                    && bill.has(one -> one.payment().isByCard() && one.standing().mode() != PaymentOutcome.Mode.LIVE);
+            return isInDoubt ? Outcome.logged(new BillEvent.CardsChecked(this)) : Outcome.answered(Answer.done());
+        }
+    }
+
+    /** Repeats the refused refunds of a reservation, perhaps to an account; its partition is 0 for the hotel's own. */
+    @Message(value = 0x062D, format = 4)
+    record RefundAgain(Reservation.Id reservation, Optional<TransferOrder.Party> account) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            Optional<Answer> refusal = account.flatMap(to -> Movements.refusal(state, reservation, Movements.located(to, moment)));
+            if (refusal.isPresent()) {
+                return Outcome.answered(refusal.get());
+            }
+            if (bill.has(Tender::isAsked)) {
+                return Outcome.refused(HotelRejection.PAYMENT_PENDING);
+            }
+            long amount = bill.sum(one -> one.isStuck() ? one.owed() : 0);
+            BillEvent.RefundsReordered event = new BillEvent.RefundsReordered(this, amount);
+            return amount == 0 ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
+        }
+    }
+
+    /** Retries refunds that the wallet has refused, and releases card money. Sent by the node, perhaps more than once. */
+    @Message(value = 0x0630, format = 4)
+    record TendBill(Reservation.Id reservation) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            return bill.dueNanos() <= moment.timeNanos() ? Outcome.logged(new BillEvent.BillTended(this)) : Outcome.answered(Answer.done());
+        }
+    }
+
+    /** Removes the guest's name, address and user from a reservation and its card payments. */
+    @Message(value = 0x0633, format = 4)
+    record EraseGuest(Reservation.Id reservation) implements BillCommand {
+        @Override
+        public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
+            return bill.has(Tender::isOpen) ? Outcome.refused(HotelRejection.PAYMENT_PENDING) : Outcome.logged(new BillEvent.GuestErased(this, now.status()));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The commands and events that pay, change, attend and cancel a stay through its bill. */
+package io.windlass.features.hotel.billing;

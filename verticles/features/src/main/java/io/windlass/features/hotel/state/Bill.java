@@ -1,0 +1,145 @@
+package io.windlass.features.hotel.state;
+
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.features.wallet.orders.TransferOrder;
+import java.util.function.Predicate;
+import io.windlass.kernel.effect.Retry;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.record.Property;
+import java.util.Optional;
+import io.windlass.features.hotel.state.Aftermath.RefundStatus;
+import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.hotel.state.Reservation.Status;
+/**
+ * The charges and the money of a reservation. It is stored from the first event of format 4 that changes it; until then
+ * {@link FirstBill} derives it. Amounts are minor units.
+ *
+ * @param user the end user who owns the reservation; empty for none
+ * @param taxes the hotel's taxes and fees at the time of the draft
+ * @param refunds the newest refunds, for readers: the sums are those of {@code tenders}
+ * @param movements the number of the next payment or refund
+ * @param isConfirmed whether it was ever paid, or a bank debit has begun; the policy binds from then on
+ * @param goodwill the part of the balance that refunds outside the hotel system have made, which nobody has to pay
+ * @param successor the account that pays once the checkout page is closed
+ */
+public record Bill(
+        Reservation.Id id, String user, List<Tax> taxes, Charges charges,
+        @Property(max = TENDERS_MAX) List<Tender> tenders,
+        @Property(max = TENDERS_MAX) List<Movement> refunds,
+        int movements, boolean isConfirmed, long goodwill,
+        Optional<Proposal> pending, Optional<TransferOrder.Party> successor, Optional<Annulment> annulment, Folio.Schedule schedule) {
+    /** The format that has bills. */
+    public static final int FORMAT = 4;
+
+    public static final int TENDERS_MAX = 50;
+
+    /** The answer to a request that meets a reservation on its way from format 3 to its bill. */
+    public static final Unavailable CHANGING_FORMAT = new Unavailable(
+            Unavailable.Reason.STARTING, "the reservation moves to the new format: send the same request again");
+
+    static final RecordTable<Reservation.Id, Bill> ROWS = RecordTable.of("reservation-bills", Reservation.Id.class, Bill.class);
+
+    /** A change that waits for its payment, and the charges after it. */
+    public record Proposal(Folio.PendingChange change, Charges charges) {}
+
+    /**
+     * The cancellation.
+     *
+     * @param by guest or hotel; empty if that is unknown
+     * @param credit the part of the total that is forgiven
+     * @param otherRefunds the refunds that it has not caused
+     */
+    public record Annulment(String by, String reason, long credit, long otherRefunds) {}
+
+    public long total() {
+        return charges.total(taxes);
+    }
+
+    public long credit() {
+        return annulment.map(Annulment::credit).orElse(0L);
+    }
+
+    /** Charges less payments, plus refunds and chargebacks; negative while the guest is owed money. */
+    public long balance() {
+        return unpaid() - sum(Tender::owed);
+    }
+
+    /** The balance once all granted refunds have arrived. */
+    public long unpaid() {
+        return total() - credit() - sum(Tender::kept);
+    }
+
+    /** The amount that the guest has to pay. */
+    public long due() {
+        return Math.max(0, unpaid() - goodwill);
+    }
+
+    /** All refunds that are made or owed, and that of running debits, if {@code more} were forgiven. */
+    public long refunded(long more) {
+        long debits = sum(one -> one.isDebiting() ? one.payment().amount() : 0);
+        return sum(one -> one.standing().returned() + one.owed()) + Math.max(0, more + debits - unpaid());
+    }
+
+    /** The refund of a cancellation that forgives {@code credit} in all. */
+    public long refund(long credit) {
+        return Math.max(0, refunded(credit - credit()) - annulment.map(Annulment::otherRefunds).orElse(refunded(0)));
+    }
+
+    /** The worst state of its refunds. */
+    public RefundStatus refundStatus() {
+        if (has(Tender::isStuck)) {
+            return has(one -> one.isStuck() && one.payment().isByCard()) ? RefundStatus.FAILED : RefundStatus.OPEN;
+        }
+        boolean isPending = refunded(0) > sum(one -> one.standing().returned()) || refunds.stream().anyMatch(one -> one.state() == State.PENDING);
+        return isPending ? RefundStatus.PENDING : RefundStatus.SUCCEEDED;
+    }
+
+    /** Whether a request to pay the balance awaits its answer. */
+    public boolean isPaying() {
+        return successor.isPresent() || has(one -> !one.isOfChange() && one.payment().state() == State.ORDERED);
+    }
+
+    /** The rooms that it takes in a night: those of the stay, or of its pending change if they are more. */
+    public int held(Night.Id night) {
+        return Math.max(charges.held(night), pending.map(one -> one.charges.held(night)).orElse(0));
+    }
+
+    /** The reservation with the status PAID if it is confirmed and only lacks money. */
+    public Reservation asPaid(Reservation one) {
+        return isConfirmed && one.status() == Status.PENDING ? one.with(Status.PAID, one.money()) : one;
+    }
+
+    /** Whether the token of {@code caller} reaches it; a key has the empty name. */
+    public boolean isOpenTo(String caller) {
+        return caller.isEmpty() || caller.equals(user);
+    }
+
+    /** The time of the node's next work on it. */
+    public long dueNanos() {
+        return Math.min(schedule.retryNanos(), schedule.releaseNanos());
+    }
+
+    public Optional<Tender> find(Predicate<Tender> condition) {
+        return tenders.stream().filter(condition).findFirst();
+    }
+
+    public boolean has(Predicate<Tender> condition) {
+        return find(condition).isPresent();
+    }
+
+    public long sum(ToLongFunction<Tender> amount) {
+        return tenders.stream().mapToLong(amount).sum();
+    }
+
+    /** Whether it has no room for another payment; failed ones make way. */
+    public boolean isFull() {
+        return sum(one -> one.payment().state() == State.FAILED ? 0 : 1) >= TENDERS_MAX;
+    }
+
+    /** Whether nothing is under way, stuck or scheduled. */
+    boolean isSettled() {
+        return dueNanos() == Retry.NEVER && !has(one -> one.isOpen() || one.isAsked() || one.isStuck());
+    }
+}
