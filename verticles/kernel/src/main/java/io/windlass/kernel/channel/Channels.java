@@ -66,6 +66,11 @@ public final class Channels {
         return () -> confirmed(to) >= sent;
     }
 
+    /** The number of the newest message to an address. */
+    public long sent(int to) {
+        return peer(to).sent();
+    }
+
     /** Records the receipt of a message. Called only by the message's events. */
     public void receive(Arrival arrival) {
         ChannelPeer peer = peer(arrival.from());

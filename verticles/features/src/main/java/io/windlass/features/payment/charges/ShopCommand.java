@@ -1,5 +1,6 @@
 package io.windlass.features.payment.charges;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
@@ -97,7 +98,7 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         private Outcome<Payments> checkRisk(Payments state, Moment moment, Optional<Seller> added) {
             Denomination money = added.map(Seller::money).orElseGet(() -> money(state));
-            Optional<String> rule = state.risks.brokenRule(made(money, moment));
+            Optional<String> rule = state.risks.brokenRule(made(state, money, false, moment));
             return rule.isEmpty()
                     ? opened(state)
                     : Outcome.answered(
@@ -152,10 +153,10 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         /** The payment, whose amounts have been checked. */
         Payment made(Payments state, Moment moment) {
-            return made(money(state), moment);
+            return made(state, money(state), state.serials.isRevised(), moment);
         }
 
-        private Payment made(Denomination money, Moment moment) {
+        private Payment made(Payments state, Denomination money, boolean hasRates, Moment moment) {
             long now = moment.timeNanos();
             long end = now + PAGE_NANOS;
             return new Payment(
@@ -164,22 +165,32 @@ public sealed interface ShopCommand extends PaymentCommand {
                     money,
                     Status.REQUIRES_ACTION,
                     new Payment.Checkout(token, secret, now, end, false, 0),
-                    orders.stream().map(order -> order.in(money)).toList(),
+                    orders.stream()
+                            .map(order -> order.in(
+                                    money, hasRates ? seller(state, order).fee() : 0))
+                            .toList(),
                     List.of(),
-                    new Retry(0, now, isStripe ? Retry.NEVER : end));
+                    new Retry(0, now, isStripe ? Retry.NEVER : end),
+                    hasRates);
         }
 
         private Denomination money(Payments state) {
+            return seller(state, orders.get(0)).money();
+        }
+
+        private Seller seller(Payments state, Order.Wanted order) {
             return state.sellers
-                    .find(new Seller.Id(id.tenant(), orders.get(0).sellerId()))
-                    .orElseThrow()
-                    .money();
+                    .find(new Seller.Id(id.tenant(), order.sellerId()))
+                    .orElseThrow();
         }
     }
 
     /** Opens a payment that has descriptions, metadata or a cancel address. */
     @Message(value = 0x071E, version = 2, format = 3)
     record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand, AddsRows {
+        /** Leaves room in a bundle of the archive for all that can happen to the payment. */
+        private static final int BYTES_MAX = 48_000;
+
         @Override
         public int bytes() {
             return 16_384;
@@ -190,6 +201,14 @@ public sealed interface ShopCommand extends PaymentCommand {
             if (state.payments.contains(opening.id)
                     && !state.details(opening.id).equals(details)) {
                 return Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
+            }
+            Sink encoded = new Sink(1_024);
+            write(encoded);
+            if (encoded.length() > BYTES_MAX && !state.payments.contains(opening.id)) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "orders",
+                        "the ids, descriptions and metadata of a payment must fit 48,000 bytes"));
             }
             Outcome<Payments> outcome = opening.decide(state, moment, Optional.empty());
             return outcome instanceof Outcome.Logged<Payments> logged

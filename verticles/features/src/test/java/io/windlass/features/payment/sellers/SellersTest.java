@@ -12,6 +12,7 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +21,9 @@ class SellersTest {
     private final Shop shop = new Shop(Stripe.NONE);
 
     @Test
-    void anOrderKeepsTheFeeOfItsDelivery() {
+    void anOrderKeepsTheFeeOfItsSale() {
         shop.sell("p-1", "o-1");
+        shop.seller("20");
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
         assertTrue(shop.balance().contains("\"payable\":\"27.00\""), shop.balance());
         shop.seller("50");
@@ -42,7 +44,7 @@ class SellersTest {
     @Test
     void aSellerTakesNoMoreMoneyThanCanBeCounted() {
         Denomination dollar = new Denomination(1, "USD", 2);
-        Seller seller = new Seller(new Seller.Id(0, "s1"), "Books", dollar, 0, 0, 0, 0);
+        Seller seller = new Seller(new Seller.Id(0, "s1"), "Books", dollar, 0, 0, 0, 0, Optional.empty());
         long half = Long.MAX_VALUE / 2;
         assertFalse(seller.plus(half - 5, 5, 0).isFull());
         assertTrue(seller.plus(half - 5, 6, 0).isFull());
