@@ -77,7 +77,7 @@ const deliver = (order) => action({
 /** A hotel delivers and refunds by its reservation. @param {Json} payment @param {Json} order */
 function orderActions(payment, order) {
   if (order.seller_id.startsWith(HOTEL)) {
-    return link(page.reservation(payment.payment_id.replace(/-\d+$/, '')), 'Reservation');
+    return link(page.reservation(payment.payment_id.replace(/-c?\d+$/, '')), 'Reservation');
   }
   if (payment.status !== 'SUCCEEDED' || order.refunded === order.amount) return nothing;
   return [order.status === 'PAID' ? deliver(order) : nothing, refund(payment, order),

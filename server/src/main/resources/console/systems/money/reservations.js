@@ -35,18 +35,18 @@ export const checkIn = (stay, style) => (
   desk(stay, 'Check in', `${stay.guest.name} has arrived.`, 'The guest is checked in.', style));
 
 /** @param {Json} stay */
-const payFromWallet = ({ reservation_id, hotel_id: hotel, total, currency }) => action({
+const payFromWallet = ({ reservation_id, hotel_id: hotel, total, balance = total, currency }) => action({
   label: 'Pay from wallet', grant: `hotel:write:${hotel}`, style: 'primary',
-  about: `Debits the account with ${money(total, currency)}.`,
+  about: `Debits the account with ${money(balance, currency)}.`,
   fields: async () => [await accountField({ name: 'account_id', label: 'Account' })],
   run: async (values) => outcome((await send('POST', '/v1/reservations', { reservation_id, ...values })).status,
     'payment', 'The reservation is paid.'),
 });
 
 /** @param {Json} stay */
-const payByCard = ({ reservation_id, hotel_id: hotel, total, currency }) => action({
+const payByCard = ({ reservation_id, hotel_id: hotel, total, balance = total, currency }) => action({
   label: 'Pay by card', grant: `hotel:write:${hotel}`,
-  about: `Opens the provider's checkout page for ${money(total, currency)}, which leads back here.`,
+  about: `Opens the provider's checkout page for ${money(balance, currency)}, which leads back here.`,
   async run() {
     const back = location.origin + page.reservation(reservation_id);
     const answer = await send('POST', '/v1/reservations', { reservation_id, return_url: back });
@@ -92,11 +92,12 @@ const changeStay = (stay) => action({
       ...stay.status === 'CHECKED_IN' ? []
         : [{ name: 'check_in', label: 'Check-in', type: 'date', value: stay.check_in }],
       { name: 'check_out', label: 'Check-out', type: 'date', value: stay.check_out },
-      { name: 'rooms', label: 'Rooms', type: 'number', value: stay.rooms }];
+      { name: 'rooms', label: 'Rooms', type: 'number', value: stay.rooms },
+      { name: 'by', label: 'Cancellation policy', options: [['guest', 'applies'], ['hotel', 'is waived']] }];
   },
   async run(values) {
     const wanted = Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== stay[name]));
-    if (Object.keys(wanted).length === 0) return { message: 'The stay is as it was.', tone: '' };
+    if (Object.keys(wanted).every((name) => name === 'by')) return { message: 'The stay is as it was.', tone: '' };
     return { next: confirmChange(stay, wanted, await send('POST', `${path(stay)}/change/simulate`, wanted)) };
   },
 });
@@ -137,15 +138,18 @@ function changes(stay) {
     case 'DRAFT':
       return [cancel(stay, false), changeStay(stay), payByCard(stay), payFromWallet(stay)];
     case 'PENDING':
-      return [cancel(stay, false), payByCard(stay), payFromWallet(stay)];
+      return [cancel(stay, false), payByCard(stay), payFromWallet(stay),
+        stay.payment_status === 'REQUIRES_ACTION' ? nothing : checkIn(stay, '')];
     case 'PAID':
       return [cancel(stay, false), changeStay(stay), desk(stay, 'No show', 'Frees the rooms and refunds nothing.',
         'The no-show is recorded.'), checkIn(stay, 'primary')];
     case 'CHECKED_IN':
       return [cancel(stay, true), changeStay(stay),
         desk(stay, 'Check out', 'Frees the rooms and refunds nothing.', 'The guest is checked out.', 'primary')];
+    case 'NO_SHOW':
+      return [cancel(stay, true), checkIn(stay, '')];
     default:
-      return ['CHECKED_OUT', 'NO_SHOW'].includes(stay.status) ? [cancel(stay, true)] : [];
+      return stay.status === 'CHECKED_OUT' ? [cancel(stay, true)] : [];
   }
 }
 
@@ -159,7 +163,8 @@ function story(stay) {
   const movements = stay.movements?.map((/** @type {Json} */ one) => ({
     title: html`${one.kind === 'payment' ? 'Payment' : 'Refund'} of ${money(one.amount, currency)}
       ${moneyBadge(one.status)}`,
-    detail: to('account', one.account_id) ?? id(one.reference, url`/console/search?q=${one.reference}`),
+    detail: to('account', one.account_id) ?? (one.kind === 'payment' ? to('payment', one.reference)
+      : id(one.reference, url`/console/search?q=${one.reference}`)),
   }));
   const waits = ['DRAFT', 'PENDING'].includes(stay.status);
   const words = stay.status.toLowerCase().replace('_', ' ');
@@ -180,10 +185,11 @@ export async function reservationPage({ name }) {
   const stay = await get(url`/v1/reservations/${name}`);
   const { currency, guest, pending_change: change } = stay;
   const hotel = await find(url`/v1/hotels/${stay.hotel_id}`);
-  const isStuck = isRefused(stay.refund_status) || stay.movements?.some(
+  const isStuck = stay.refund_status ? isRefused(stay.refund_status) : stay.movements?.some(
     (/** @type {Json} */ one) => one.kind !== 'payment' && isRefused(one.status));
-  const lines = [...stay.nights.map((/** @type {Json} */ one) => (
-    { name: `Night of ${one.date}${stay.rooms > 1 ? ', each room' : ''}`, amount: one.rate })),
+  const lines = [...(stay.lines ?? stay.nights).map((/** @type {Json} */ { date, rate, rooms = stay.rooms }) => (
+    { name: `Night of ${date}${rooms > 1 ? `, each of ${rooms} rooms` : ''}`, amount: rate })),
+  ...isZero(stay.change_fees) ? [] : [{ name: 'Fees of changes', amount: stay.change_fees }],
   ...stay.taxes ?? [], { name: 'Total', amount: stay.total }];
   return html`${heading(html`${guest.name} ${status(stay.status)}`, {
     parents: [{ text: 'Hotels', href: '/console/hotels' },
@@ -196,6 +202,8 @@ export async function reservationPage({ name }) {
     Hotel: hotel ? link(`${page.hotel(stay.hotel_id)}?date=${stay.check_in}`, hotel.name) : id(stay.hotel_id),
     Rooms: `${stay.rooms} × ${stay.room_type}`, 'Check-in': stay.check_in, 'Check-out': stay.check_out,
     Email: guest.email && link(url`/console/hotels/reservations?email=${guest.email}`, guest.email),
+    Balance: stay.balance && money(stay.balance, currency), Mode: stay.mode,
+    'Cancelled by': stay.cancelled_by, Reason: stay.reason,
     Charge: stay.charge_status && status(stay.charge_status),
   })), card('Timeline', story(stay)))}
   ${card('Price', table('Price', [{ label: 'Item', cell: (row) => row.name },

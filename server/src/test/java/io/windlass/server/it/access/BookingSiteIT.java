@@ -127,13 +127,42 @@ class BookingSiteIT {
         for (String path : List.of(
                 "/v1/reservations?account_id=bo",
                 "/v1/reservations?email=ann",
-                "/v1/reservations/h1:a",
+                "/v1/reservations?user=bo",
                 HOTEL + "/reservations?date=2030-03-01")) {
             ann.get(path).expect(403);
         }
         node.key(0, "hotel:write")
                 .post("/v1/reservations/h1:a/cancel", "{\"by\":\"hotel\"}")
                 .expect(403);
+    }
+
+    @Test
+    void aUserReadsPaysAndDropsItsOwnReservationsAndHoldsTenRooms() {
+        node.owner()
+                .put(HOTEL + "/room-types/bunk", ROOM.formatted(120).replace("5", "50"))
+                .expect(201);
+        Client bo = node.token(node.owner(), "user=bo");
+        Client cy = node.token(node.owner(), "user=cy");
+        String drafts = "/v1/reservations/draft";
+        String draft = "{'hotel_id':'h1','room_type':'bunk','check_in':'2031-01-01','check_out':'2031-01-02',"
+                .concat("'rooms':6,'guest':{'name':'Bo'}}")
+                .replace('\'', '"');
+        String id = bo.post(drafts, draft, "Idempotency-Key", "k").expect(201).at("/reservation_id");
+        String path = "/v1/reservations/" + id;
+        String pay = "{\"reservation_id\":\"" + id + "\",\"return_url\":\"myapp://thanks\"}";
+
+        assertNotEquals(
+                id, cy.post(drafts, draft, "Idempotency-Key", "k").expect(201).at("/reservation_id"));
+        cy.get(path).expect(404);
+        cy.post("/v1/reservations", pay).expect(404);
+        cy.post(path + "/cancel", "{}").expect(404);
+        bo.post("/v1/reservations", pay).expect(202);
+        bo.post(drafts, draft).has("/code", "too-many-unpaid-rooms");
+        bo.get("/v1/reservations").has("/reservations/0/reservation_id", id).has("/reservations/1/user", "");
+        bo.post(path + "/cancel", "{\"by\":\"hotel\"}").expect(403);
+        bo.post(path + "/cancel", "{}").expect(200);
+        bo.get(path).has("/status", "CANCELLED");
+        bo.post(drafts, draft).expect(201);
     }
 
     @Test

@@ -225,7 +225,7 @@ class CollectionsIT {
                 .toList();
         assertEquals(ids, listed);
         tenant().get("/v1/reservations").has("/reservations/0/status", "");
-        node.token(http, "user=a").get("/v1/reservations").expect(403);
+        node.token(http, "user=a").get("/v1/reservations").expect(200).has("/reservations/0/status", "");
 
         String path = "/v1/reservations/" + ids.get(0);
         String tag = http.get(path).header("ETag");

@@ -131,7 +131,7 @@ class ListsIT {
             String stay = draft("x", "d");
             send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'x'}");
             Await.untilAsserted(() -> http.get("/v1/reservations/" + stay).has("/status", "PAID"));
-            http.post("/v1/reservations/" + stay + "/cancel", "{}").has("/code", "destination-frozen");
+            http.post("/v1/reservations/" + stay + "/cancel", "{}").has("/refund_status", "OPEN");
             sell("x" + i, i + "0.00");
             send("POST /v1/orders/x" + i + "/delivered", "{}");
         }

@@ -87,7 +87,7 @@ class HotelIT {
     }
 
     @Test
-    void aCrowdGetsAsManyRoomsAsAreSold() throws IOException {
+    void aCrowdGetsAsManyRoomsAsAreSoldAndPaysEachOnce() throws IOException {
         try (RunningServer server = start()) {
             Client http = server.client();
             open(http);
@@ -99,6 +99,15 @@ class HotelIT {
                     answers.stream().filter(one -> one.join().status() == 201).count();
             assertEquals(ROOMS, sold);
             draft(http, "2030-04-01", "late").problem(422, "sold-out", "not-executed", "later");
+
+            String id = draft(http, "2030-04-05", "once").at("/reservation_id");
+            String pay = "{\"reservation_id\":\"" + id + "\",\"account_id\":\"ann\"}";
+            answers.replaceAll(any -> http.startPost("/v1/reservations", pay));
+            List<Integer> statuses = answers.stream()
+                    .map(one -> one.join().status())
+                    .filter(status -> status != 200)
+                    .toList();
+            assertEquals(List.of(201), statuses);
         }
     }
 

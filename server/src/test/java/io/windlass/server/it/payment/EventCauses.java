@@ -56,13 +56,15 @@ record EventCauses(Client http) {
         stay = paidStay();
         post(stay + "/no-show", "{}");
         post("/v1/accounts/ann/freeze", "{'direction':'both'}");
-        http.post(stay + "/cancel", "{\"by\":\"hotel\"}").expect(422);
+        http.post(stay + "/cancel", "{\"by\":\"hotel\"}").has("/status", "CANCELLED");
         await("reservation.refund_failed");
         post("/v1/accounts/ann/unfreeze", "{}");
         post(stay + "/cancel", "{'by':'hotel'}");
         post("/v1/reservations", "{'reservation_id':'%s','return_url':'http://127.0.0.1:9/'}", draft());
         String payment = Await.until(() -> http.get("/v1/payments").at("/payments/0/payment_id"), id -> !id.isEmpty());
         simulate(payment, "debit_starts", "debit_succeeds", "dispute_opens", "dispute_lost");
+        Got debit = post("/v1/reservations", "{'reservation_id':'%s','return_url':'http://127.0.0.1:9/'}", draft());
+        simulate(debit.at("/payment_id"), "debit_starts", "charge_fails");
     }
 
     private String draft() {

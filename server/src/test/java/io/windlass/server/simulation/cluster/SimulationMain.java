@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
+import io.windlass.features.hotel.StayRun;
 import io.windlass.features.payment.PaymentRun;
 import io.windlass.server.simulation.Simulation;
 import io.windlass.server.simulation.harness.Lending;
@@ -10,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs many seeds with one node or several: {@code --seeds N [--seed FIRST] [--nodes 1 | 3 | 5]}.
- * With the first argument {@code payments} it runs {@link PaymentRun} instead, and with {@code
+ * Runs many seeds with one node or several: {@code --seeds N [--seed FIRST] [--nodes 1 | 3 | 5]}. With the first
+ * argument {@code payments} it runs {@link PaymentRun} instead, with {@code stays} {@link StayRun}, and with {@code
  * moves} {@link PlacedSimulation}.
  */
 public final class SimulationMain {
@@ -22,18 +23,20 @@ public final class SimulationMain {
         String[] arguments =
                 Stream.of(all).filter(word -> !word.equals("moves")).toArray(String[]::new);
         Map<String, Long> options = new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
-        boolean isPayments = arguments.length > 0 && arguments[0].equals("payments");
+        boolean isPayments = arguments.length > 0 && arguments[0].matches("payments|stays");
         boolean hasMoves = arguments.length < all.length;
         for (int i = isPayments ? 1 : 0; i < arguments.length; i += 2) {
             if (!options.containsKey(arguments[i]) || i + 1 == arguments.length) {
-                System.err.println("usage: [payments | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
+                System.err.println("usage: [payments | stays | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
                 System.exit(2);
             }
             options.put(arguments[i], Long.valueOf(arguments[i + 1]));
         }
         int nodes = options.get("--nodes").intValue();
         SeedRuns runs = new SeedRuns(
-                hasMoves ? PlacedSimulation::run : seed -> isPayments ? payments(seed) : kernel(seed, nodes),
+                hasMoves
+                        ? PlacedSimulation::run
+                        : seed -> isPayments ? payments(arguments[0], seed) : kernel(seed, nodes),
                 options.get("--seed"),
                 options.get("--seeds"));
         System.exit(runs.run() ? 0 : 1);
@@ -45,8 +48,8 @@ public final class SimulationMain {
                 : ClusterSimulation.run(seed, nodes, new Lending.Honest());
     }
 
-    private static Result payments(long seed) {
-        PaymentRun.Summary run = PaymentRun.of(seed);
+    private static Result payments(String kind, long seed) {
+        PaymentRun.Summary run = kind.equals("stays") ? StayRun.of(seed) : PaymentRun.of(seed);
         return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.server.simulation.payment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.hotel.StayRun;
 import io.windlass.features.payment.PaymentRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.simulation.harness.SourceMutant;
@@ -54,6 +55,34 @@ class BookingMutantsTest {
         }
     }
 
+    /** The rules of stays, without a log. */
+    public static final class Bills implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return StayRun.of(seed).failure();
+        }
+    }
+
+    @TestFactory
+    @Tag("planted-bugs")
+    Stream<DynamicTest> plantedBugsInBills() {
+        return find(
+                Bills.class,
+                bug("a change evades the policy", "hotel/billing/Amendment", "isWaived ||", "true ||", "the policy"),
+                bug(
+                        "a check-out frees slept nights",
+                        "hotel/state/Charges",
+                        "line.date.isBefore(from)",
+                        "false",
+                        "the nights"),
+                bug(
+                        "a refund at the provider is made again",
+                        "payment/orders/OrderCommand",
+                        "order.total() - standing.gone()",
+                        "order.total()",
+                        ""));
+    }
+
     @Seeds(60)
     void noRoomIsSoldTwiceAndNoMoneyIsLost(long seed) {
         assertEquals(Optional.empty(), HotelSimulation.run(seed));
@@ -82,33 +111,34 @@ class BookingMutantsTest {
                         "sold twice"),
                 bug(
                         "money is kept after a cancellation",
-                        "hotel/rules/CancelReservation",
-                        "now.status().isPaid() ? refund(state.total(now), moment) : 0",
+                        "hotel/billing/CancelStay",
+                        "bill.charges().refundable(bill.taxes(), today)",
                         "0",
                         "money"),
                 bug(
                         "rooms of a payment on its way are given to others",
-                        "hotel/state/Reservation",
-                        "return this == DRAFT || this == PENDING ||",
-                        "return this == DRAFT ||",
+                        "hotel/billing/Accountant",
+                        "till.collect(payment, now.stay(), user, returnUrl, ticket);",
+                        "till.collect(payment, now.stay(), user, returnUrl, ticket);"
+                                + "charges = charges.holding(false, LocalDate.EPOCH);",
                         "sold twice"),
                 bug(
                         "the difference of a shorter stay is kept",
-                        "hotel/rules/Cashier",
-                        "refund(amount, Kind.REFUND);",
-                        "",
+                        "hotel/billing/Accountant",
+                        "till.grant(-unpaid);",
+                        "till.grant(annulment.isPresent() ? -unpaid : 0);",
                         "money"),
                 bug(
                         "a change holds no rooms while it is paid",
-                        "hotel/rules/Cashier",
-                        "night -> sign * Math.max(",
-                        "night -> 0 * Math.max(",
+                        "hotel/state/Bill",
+                        "one -> one.charges.held(night)",
+                        "one -> 0",
                         "sold twice"),
                 bug(
                         "an outcome is not noted, and comes again",
-                        "hotel/rules/ReservationSettled",
-                        "state.channels().receive(cause.arrival());",
-                        "",
+                        "hotel/billing/MoneyHeard",
+                        "state.channels().receive(cause.arrival()); Tender tender",
+                        "Tender tender",
                         ""));
     }
 
@@ -130,10 +160,10 @@ class BookingMutantsTest {
                         "other.isOpen()",
                         "charged twice"),
                 bug(
-                        "a cancelled stay does not end its payment",
-                        "hotel/rules/ReservationCancelled",
-                        "if (before.isOnline()) {",
-                        "if (before.isOnline() && refund > 0) {",
+                        "a stay that is cancelled on its page keeps a late charge",
+                        "hotel/billing/CancelStay",
+                        "today) : bill.total()",
+                        "today) : 0",
                         "money"));
     }
 

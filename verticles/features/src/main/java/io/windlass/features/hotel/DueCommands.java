@@ -1,11 +1,11 @@
 package io.windlass.features.hotel;
 
 import io.windlass.features.hotel.billing.BillCommand;
-import io.windlass.features.hotel.rules.PackNights;
-import io.windlass.features.hotel.rules.EndDraft;
-import io.windlass.features.hotel.rules.CancelReservation;
-import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.rules.AftermathCommand;
+import io.windlass.features.hotel.rules.CancelReservation;
+import io.windlass.features.hotel.rules.EndDraft;
+import io.windlass.features.hotel.rules.PackNights;
+import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.RefusedRefunds;
@@ -43,8 +43,12 @@ final class DueCommands {
                 .retries(deadlines, DUE_MAX)
                 .map(StayCommand.RetryOpenRefunds::new)
                 .forEach(due::add);
-        committed.agenda.bills(deadlines, DUE_MAX).map(BillCommand.TendBill::new).forEach(due::add);
-due.addAll(committed.archive().due(deadlines));
+        committed
+                .agenda
+                .bills(deadlines, DUE_MAX)
+                .map(BillCommand.TendBill::new)
+                .forEach(due::add);
+        due.addAll(committed.archive().due(deadlines));
         return due;
     }
 }

@@ -1,16 +1,15 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.hotel.billing.MoneyNews;
-import io.windlass.features.hotel.billing.DraftForUser;
-import io.windlass.features.hotel.billing.BillCommand;
-import io.windlass.features.hotel.billing.BillEvent;
-import io.windlass.features.hotel.billing.MoneyHeard;
 import io.windlass.features.hotel.api.CatalogueEndpoints;
 import io.windlass.features.hotel.api.HotelEndpoints;
 import io.windlass.features.hotel.api.HotelGlossary;
 import io.windlass.features.hotel.api.ReservationEndpoints;
 import io.windlass.features.hotel.api.StayEndpoints;
-
+import io.windlass.features.hotel.billing.BillCommand;
+import io.windlass.features.hotel.billing.BillEvent;
+import io.windlass.features.hotel.billing.DraftForUser;
+import io.windlass.features.hotel.billing.MoneyHeard;
+import io.windlass.features.hotel.billing.MoneyNews;
 import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
@@ -41,7 +40,8 @@ import java.util.stream.Stream;
 /** Hotels and their reservations. */
 public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeature<Hotels> {
 
-    private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(HotelCommand.class, BillCommand.class, DraftForUser.class, MoneyNews.class);
+    private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(
+            HotelCommand.class, BillCommand.class, DraftForUser.class, MoneyNews.class);
 
     private static final List<MessageType<Command<Hotels>>> COMMANDS = Stream.concat(
                     OWN.stream(),

@@ -4,11 +4,9 @@ import static io.windlass.features.hotel.House.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.hotel.api.DeskWatcher;
-import io.windlass.features.hotel.rules.NoteTidings;
-import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.kernel.effect.JsonText;
-import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -16,8 +14,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of dates, rooms and guest, and the money that follows them. */
 class ChangedStaysTest {
@@ -125,7 +121,10 @@ class ChangedStaysTest {
                 "alice");
 
         assertEquals(List.of(1, 1, 1, 1), house.taken(FIRST, 4));
-        has(house.only(House.ACTION + "cancel", "reservation_id", id), "payment-pending");
+        house.only(House.ACTION + "cancel", "reservation_id", id);
+        assertEquals(List.of(0, 0, 0, 0), house.taken(FIRST, 4));
+        house.carry();
+        assertEquals("500.00", house.balance("alice"));
     }
 
     @Test
@@ -199,8 +198,6 @@ class ChangedStaysTest {
         house.payments(Duration.ofSeconds(3));
         has(house.hotel("GET /v1/reservations/stuck"), id, "'status':'FAILED'");
 
-        has(house.act(id, "refund", "account_id", "bob"), "invalid-field account_id");
-
         has(house.act(id, "refund"), "'refund':'100.00'");
         has(house.act(id, "refund"), "'refund':'0.00'");
 
@@ -208,30 +205,8 @@ class ChangedStaysTest {
         has(house.hotel("GET /v1/reservations/stuck"), "'reservations':[]");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCancellationIsAnnouncedWhenItsRefundByCardIsKnown(boolean isChanged) {
-        payByCard();
-        if (isChanged) {
-            house.change(id, "rooms", 2L, "return_url", URL);
-            house.card(id + "-c1", "pays");
-        }
-        int before = announcements();
-
-        house.only(House.ACTION + "cancel", "reservation_id", id);
-
-        assertEquals(before, announcements());
-        house.carry();
-        assertEquals(before + 1, announcements());
-    }
-
-    private int announcements() {
-        return NoteTidings.effects(house.committed(), Deadlines.at(Long.MAX_VALUE - 1))
-                .size();
-    }
-
     @Test
-    void aDisputedDifferenceBlocksRefunds() {
+    void theRefundOfADisputedDifferenceWaitsForTheDispute() {
         house.pay(id, "alice");
         house.change(id, "rooms", 2L, "return_url", URL);
         house.card(id + "-c1", "pays");
@@ -239,10 +214,9 @@ class ChangedStaysTest {
         house.simulate(id + "-c1", "dispute_opens");
 
         has(house.show(id), "'charge_status':'DISPUTED'");
-        has(house.change(id, "rooms", 1L), "charge-disputed");
-        has(house.cancel(id), "charge-disputed");
+        has(house.change(id, "rooms", 1L), "CHANGED");
+        has(house.cancel(id), "CANCELLED", "'refund_status':'PENDING'");
         house.simulate(id + "-c1", "dispute_won");
-        house.cancel(id);
         has(payment("-c1"), "'refunded':'200.00'");
         assertEquals("500.00", house.balance("alice"));
     }
@@ -280,17 +254,48 @@ class ChangedStaysTest {
     }
 
     @Test
-    void aFullFolioRefusesAnotherPriceAndCanBeCancelled() {
+    void aFullBillRefusesAnotherPaymentAndCanBeCancelled() {
         house.pay(id, "alice");
-        for (int i = 1; i < Folio.MOVEMENTS_MAX; i++) {
+        for (int i = 1; i < 2 * Bill.TENDERS_MAX - 1; i++) {
             has(house.change(id, "rooms", 1L + i % 2, "account_id", "bob"), "CHANGED");
         }
 
-        has(house.change(id, "rooms", 1L), "too-many-changes");
+        has(house.change(id, "rooms", 2L, "account_id", "bob"), "too-many-changes");
         house.cancel(id);
         assertEquals("0.00", house.balance("hotel:h1"));
         house.pass(Duration.ofMinutes(2));
-        assertEquals(0, house.committed().folios.count());
-        has(house.show(id), "'refund':'400.00'");
+        assertEquals(0, house.committed().bills.count());
+        has(house.show(id), "'refund':'200.00'");
+    }
+
+    @Test
+    void aCardThatIsChargedDuringTheUpgradeCountsOnce() {
+        house.live().format = 3;
+        payByCard();
+        house.change(id, "rooms", 2L, "return_url", URL);
+        house.live().format = 4;
+        house.only(House.ACTION + "cancel", "reservation_id", id);
+        house.chargeUnheard(id + "-c1");
+
+        has(payment("-1"), "'refunded':'200.00'");
+        has(payment("-c1"), "'refunded':'200.00'");
+        has(house.show(id), "'balance':'0.00'");
+        assertEquals(List.of(0, 0), house.taken(FIRST, 2));
+        house.live().format = 3;
+        has(house.cancel(id), "STARTING");
+    }
+
+    @Test
+    void aRefundThatFormatThreeLeftOpenIsStillRetried() {
+        house.live().format = 3;
+        house.pay(id, "alice");
+        account("freeze", "direction", "credit");
+        house.cancel(id);
+        house.live().format = 4;
+        house.act(id, "erase-guest");
+        account("unfreeze");
+        house.pass(Duration.ofHours(1));
+
+        assertEquals("500.00", house.balance("alice"));
     }
 }

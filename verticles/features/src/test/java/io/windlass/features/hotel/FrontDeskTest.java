@@ -79,7 +79,7 @@ class FrontDeskTest {
         house.pass(Duration.ofDays(1));
         has(house.act(id, "check-out"), "wrong-status");
 
-        assertEquals(house.act(id, "check-in"), house.act(id, "check-in"));
+        house.checkIn(id);
         has(house.cancel(id), "wrong-status", "CHECKED_IN");
         has(house.pay(id, "alice"), "DONE", "PAID");
         has(house.catalogue("GET /arrivals", "date", "2027-01-16"), "'status':'CHECKED_IN'");

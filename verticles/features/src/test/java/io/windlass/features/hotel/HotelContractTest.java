@@ -9,8 +9,10 @@ import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.rule.Event;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -70,6 +72,7 @@ class HotelContractTest {
         Set<String> events = new TreeSet<>();
         feature.events().forEach(type -> events.add(type.name()));
         events.removeIf(name -> name.matches(PAID_EVENTS));
+        eventsOfPaidStays().forEach(event -> events.remove(event.getClass().getSimpleName()));
         Set<String> answers = FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
         answers.removeAll(answersOfTaxedStays());
         // The list that a removal answers with is empty, so its items have no members to meet.
@@ -81,6 +84,31 @@ class HotelContractTest {
         }
         assertEquals(Set.of(), events);
         assertEquals(Set.of(), answers);
+    }
+
+    /** The events of stays in both formats. */
+    static List<Event<?>> eventsOfPaidStays() {
+        Inn inn = new Inn(0);
+        for (int format = 3; format <= 4; format++) {
+            inn.client.format = format;
+            inn.draft(5, 6, 1);
+            inn.act("change", "change_id", "a" + format, "rooms", 2L);
+            inn.pay("account_id", "ann");
+            inn.act("cancel");
+            inn.draft(0, 1, 1);
+            inn.pay("return_url", Inn.URL);
+            inn.charge(inn.id + "-1");
+        }
+        inn.act("change", "change_id", "b", "rooms", 2L, "account_id", "ann");
+        inn.act("check-in");
+        inn.act("check-out");
+        inn.client.node.pass(Duration.ZERO);
+        inn.simulate(inn.id + "-1", "refunds_fail");
+        inn.act("cancel", "by", "hotel");
+        inn.act("refund");
+        inn.act("erase-guest");
+        inn.draft(5, 6, 1, "user", "ann");
+        return inn.client.node.log;
     }
 
     private Set<String> answersOfTaxedStays() {
@@ -107,6 +135,9 @@ class HotelContractTest {
         run.call("POST /v1/reservations", "reservation_id", draft(run, guest), "account_id", "ann");
         run.call("POST /v1/reservations", "reservation_id", draft(run, guest), "return_url", "https://inn.example/");
         run.call("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft(run, Map.of("name", "Al")));
+        Object dropped = draft(run, guest, "user", "bo");
+        run.call("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", dropped, "reason", "ill");
+        run.call("GET /v1/reservations/{reservation_id}", "reservation_id", dropped);
         run.call("GET " + hotel + "/reservations", "hotel_id", "h", "date", "2027-03-01");
         run.call("GET /v1/reservations", "email", "bo@example.org");
         assertEquals(
@@ -115,19 +146,21 @@ class HotelContractTest {
         return run.answersMet();
     }
 
-    private static Object draft(ScriptedRun run, Map<String, String> guest) {
+    private static Object draft(ScriptedRun run, Map<String, String> guest, Object... more) {
         return run.call(
                         "POST /v1/reservations/draft",
-                        "hotel_id",
-                        "h",
-                        "room_type",
-                        "a",
-                        "check_in",
-                        "2027-03-01",
-                        "check_out",
-                        "2027-03-02",
-                        "guest",
-                        guest)
+                        Inn.before(
+                                more,
+                                "hotel_id",
+                                "h",
+                                "room_type",
+                                "a",
+                                "check_in",
+                                "2027-03-01",
+                                "check_out",
+                                "2027-03-02",
+                                "guest",
+                                guest))
                 .get("reservation_id");
     }
 }

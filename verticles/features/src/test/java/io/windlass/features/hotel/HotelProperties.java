@@ -75,6 +75,8 @@ class HotelProperties {
                 "taxes",
                 List.of(Map.of("name", "VAT", "percent", 5L), Map.of("name", "City", "per_night", "2")));
         for (int i = 0; i < STEPS; i++) {
+            // Half of the runs begin before the upgrade.
+            house.live().format = seed % 2 == 0 && i < STEPS / 2 ? 3 : 4;
             int dice = random.nextInt(14);
             if (dice < 4) {
                 draft();

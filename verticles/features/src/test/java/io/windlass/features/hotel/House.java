@@ -2,8 +2,10 @@ package io.windlass.features.hotel;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
@@ -168,6 +170,12 @@ final class House {
     void payments(Duration time) {
         payments.called.pass(time);
         carry();
+    }
+
+    /** Checks in without the first step of the endpoint, whose statements no plan of a test awaits. */
+    void checkIn(String id) {
+        live().submit(new BillCommand.AttendStay(new Reservation.Id(0, id), Reservation.Status.CHECKED_IN));
+        live().commitAll();
     }
 
     String cancel(String id) {

@@ -65,10 +65,9 @@ class OnlineStaysTest {
         card("pays");
         house.payments(Duration.ofSeconds(3));
         simulate("dispute_opens");
-        assertTrue(house.cancel(draft).startsWith("charge-disputed"));
-        isNow("PAID");
-        simulate("dispute_won");
         house.cancel(draft);
+        isNow("CANCELLED");
+        simulate("dispute_won");
         assertTrue(payment().contains("\"refunded\":\"200.00\""), payment());
     }
 
@@ -101,8 +100,8 @@ class OnlineStaysTest {
                         WebhooksFeature.call((Announcement) effect.call()).body()))
                 .toList();
 
-        assertEquals(2, announced.size());
-        for (String event : List.of("reservation.paid", "reservation.cancelled")) {
+        assertEquals(3, announced.size());
+        for (String event : List.of("reservation.paid", "reservation.cancelled", "reservation.refunded")) {
             String name = "\"event\":\"" + event;
             assertTrue(announced.stream().anyMatch(body -> body.contains(name) && body.contains(draft)), event);
         }

@@ -60,9 +60,7 @@ class PaidStaysTest {
         String draft = house.draft(FIRST, THIRD, "hold_seconds", 1L);
         house.only("POST /v1/reservations", "reservation_id", draft, "account_id", "alice");
         house.called().pass(Duration.ofSeconds(5));
-        assertEquals(
-                "payment-pending {}",
-                house.only("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft));
+
         house.carry();
         assertTrue(house.show(draft).contains("\"status\":\"PAID\""));
     }

@@ -1,7 +1,6 @@
 package io.windlass.features.hotel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.hotel.rules.OwnerCommand;
@@ -72,7 +71,7 @@ class PastStaysTest {
         assertTrue(house.cancel(id).contains("CANCELLED"));
         passAYear();
         assertTrue(house.show(id).contains("CANCELLED"));
-        assertFalse(desk("2027-03-01").get(2).contains("\"rooms_left\":4"));
+        assertTrue(desk("2027-03-01").get(2).contains("\"rooms_left\":4"));
     }
 
     @Test

@@ -55,10 +55,14 @@ final class Outcomes {
     /** Gives the answer to a command, or keeps it back until there is an outcome. */
     <S> void answer(WaitingCommand<S> waiting, Reply reply) {
         Consumer<Reply> onReply = reply.replayed() && waiting.command() instanceof LastingCommand<S> duplicate
- ? last -> waiting.onReply().accept(new Reply(duplicate.repeated(last.answer()), last.positions(), last.replayed())) : waiting.onReply();
-if (isPending(reply) && waiting.command() instanceof LastingCommand<S> command && command.isAwaited()) {
-open.computeIfAbsent(command.outcomeKey(), key -> new ArrayList<>()).add(new Open(onReply, reply, waiting.since()));
-} else { onReply.accept(reply);
+                ? last -> waiting.onReply()
+                        .accept(new Reply(duplicate.repeated(last.answer()), last.positions(), last.replayed()))
+                : waiting.onReply();
+        if (isPending(reply) && waiting.command() instanceof LastingCommand<S> command && command.isAwaited()) {
+            open.computeIfAbsent(command.outcomeKey(), key -> new ArrayList<>())
+                    .add(new Open(onReply, reply, waiting.since()));
+        } else {
+            onReply.accept(reply);
         }
     }
 

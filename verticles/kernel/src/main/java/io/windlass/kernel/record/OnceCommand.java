@@ -4,7 +4,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
-import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
@@ -41,10 +40,13 @@ public interface OnceCommand<S> extends RecordCommand<S>, IdempotentCommand<S> {
 
     @Override
     default Outcome<S> decide(S state, Moment moment) {
-        return recalled(state).orElseGet(() -> decideFirst(state, moment)); }
+        return recalled(state).orElseGet(() -> decideFirst(state, moment));
+    }
 
-/** The outcome if the id has taken effect. */
-default Optional<Outcome<S>> recalled(S state) { return decidedIds(state).find(tenant(), id()).map(first -> new Outcome.Recalled<>(first.sequence())); }
+    /** The outcome if the id has taken effect. */
+    default Optional<Outcome<S>> recalled(S state) {
+        return decidedIds(state).find(tenant(), id()).map(first -> new Outcome.Recalled<>(first.sequence()));
+    }
 
     @Override
     default Optional<Answer> mismatch(S state, Event<S> first, Moment moment) {

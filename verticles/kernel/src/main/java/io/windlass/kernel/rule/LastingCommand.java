@@ -19,6 +19,8 @@ public interface LastingCommand<S> extends Command<S>, IdempotentCommand<S> {
     /** Whether the sender waits for the final outcome instead of a pending answer. */
     boolean isAwaited();
 
-/** The answer to a duplicate, given that to the first request. */
-default Answer repeated(Answer first) { return first; }
+    /** The answer to a duplicate, given that to the first request. */
+    default Answer repeated(Answer first) {
+        return first;
+    }
 }

@@ -1,12 +1,10 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.features.hotel.billing.CancelStay;
 import io.windlass.features.hotel.billing.BillCommand;
-import io.windlass.features.hotel.state.Bill;
-import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
-
+import io.windlass.features.hotel.billing.CancelStay;
 import io.windlass.features.hotel.rules.CancelReservation;
 import io.windlass.features.hotel.rules.CancelReservation.Terms;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -14,7 +12,6 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -42,8 +39,6 @@ final class Cancellations {
     private static final Field<String> DRY_RUN =
             Field.optionalQuery("dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
 
-    
-
     static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
             624,
             Endpoint.Method.POST,
@@ -54,25 +49,31 @@ final class Cancellations {
             Optional.empty(),
             new Verb.Run<>(
                     RecordEndpoint.result(HotelDocuments.Cancellation.class),
-                    List.of(Answer.Success.DONE, Answer.Success.PENDING), request -> Senders.user(request, Optional.empty()).then(user -> cancel(request, user))));
+                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                    request -> Senders.user(request, Optional.empty()).then(user -> cancel(request, user))));
 
     private Cancellations() {}
 
     private static Read<Plan<Hotels>> cancel(Request request, String user) {
         Reservation.Id id = new Reservation.Id(request.tenant(), request.get(CANCELLED_ID));
         Route route = Route.of(request.tenant(), id.reservationId());
-        
+
         boolean isDryRun = request.find(DRY_RUN).equals(Optional.of("true"));
         boolean isByHotel = Senders.isHotel(request);
         String reason = request.find(REASON).orElse("");
-        if (isByHotel && !user.isEmpty()) { return Senders.forbidden("by"); }
-if (request.writes(Bill.FORMAT)) {
-BillCommand first = isDryRun ? new BillCommand.CheckCards(id, user, false) : new CancelStay(id, user, isByHotel, reason, false);
-// The dry run of a cancelled stay tells how its refund stands.
-return Read.good(partitions -> Plan.submit(route, first).then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
-}
-TermsQuestion question = new TermsQuestion(id);
-return Read.good(partitions -> Plan.ask(route, question)
+        if (isByHotel && !user.isEmpty()) {
+            return Senders.forbidden("by");
+        }
+        if (request.writes(Bill.FORMAT)) {
+            BillCommand first = isDryRun
+                    ? new BillCommand.CheckCards(id, user, false)
+                    : new CancelStay(id, user, isByHotel, reason, false);
+            // The dry run of a cancelled stay tells how its refund stands.
+            return Read.good(partitions -> Plan.submit(route, first)
+                    .then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
+        }
+        TermsQuestion question = new TermsQuestion(id);
+        return Read.good(partitions -> Plan.ask(route, question)
                 .then(() -> Plan.submit(
                         route,
                         new CancelReservation(id, reason, isDryRun, isByHotel ? Terms.OF_HOTEL : question.terms))));

@@ -1,18 +1,18 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.hotel.billing.PayBill;
-import io.windlass.features.hotel.state.Bill;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
+import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.rules.PayFromWallet;
 import io.windlass.features.hotel.rules.PayOnline;
 import io.windlass.features.hotel.rules.PayReservation;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -43,7 +43,7 @@ final class Checkouts {
                     value = "The URL that the guest returns to after paying by card," + " instead of an account.",
                     example = "https://hotel.example/thanks",
                     max = PaymentSettings.URL_CHARS_MAX,
-                    pattern = PaymentSettings.URL_PATTERN)
+                    pattern = PaymentSettings.RETURN_PATTERN)
             Optional<String> returnUrl) {}
 
     static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
@@ -68,14 +68,18 @@ final class Checkouts {
         }
         Reservation.Id id = paying.id;
         String account = paying.accountId.orElse("");
-String url = paying.returnUrl.orElse("");
-String user = request.principal().user().orElse("");
-PaymentSettings.Ticket ticket = account.isEmpty() ? payments.ticket(request.tenant()) : PayBill.NO_TICKET;
-boolean hasBills = request.writes(Bill.FORMAT);
-return intent(id, paying.accountId.orElse(PaymentOrder.HOME), place -> {
-if (hasBills) { return new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket); }
-return account.isEmpty() ? new PayOnline(id, url, ticket, place) : new PayFromWallet(new PayReservation(id, account, place));
-});
+        String url = paying.returnUrl.orElse("");
+        String user = request.principal().user().orElse("");
+        PaymentSettings.Ticket ticket = account.isEmpty() ? payments.ticket(request.tenant()) : PayBill.NO_TICKET;
+        boolean hasBills = request.writes(Bill.FORMAT);
+        return intent(id, paying.accountId.orElse(PaymentOrder.HOME), place -> {
+            if (hasBills) {
+                return new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket);
+            }
+            return account.isEmpty()
+                    ? new PayOnline(id, url, ticket, place)
+                    : new PayFromWallet(new PayReservation(id, account, place));
+        });
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -1,9 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.features.hotel.state.Arrivals.Guests;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Hotel;
@@ -15,6 +11,10 @@ import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
@@ -40,15 +40,21 @@ sealed interface DeskQuestion extends Question<Hotels> {
     }
 
     /** Asks for a reservation; an end user finds only its own. */
-record ShowReservation(Reservation.Id id, String user) implements DeskQuestion {
-static Read<Verb.Inquiry<Hotels>> of(Reservation.Id id, Request request) {
-Route route = Route.of(id.tenant(), id.reservationId());
-return Senders.user(request, Optional.empty()).then(user -> Read.good(new Verb.Inquiry<>(route, new ShowReservation(id, user)))); }
+    record ShowReservation(Reservation.Id id, String user) implements DeskQuestion {
+        static Read<Verb.Inquiry<Hotels>> of(Reservation.Id id, Request request) {
+            Route route = Route.of(id.tenant(), id.reservationId());
+            return Senders.user(request, Optional.empty())
+                    .then(user -> Read.good(new Verb.Inquiry<>(route, new ShowReservation(id, user))));
+        }
 
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             return Finding.found(
-                    committed.reservations.find(id).filter(one -> committed.bill(one).isOpenTo(user)).map(one -> Booking.of(one, committed)),
+                    committed
+                            .reservations
+                            .find(id)
+                            .filter(one -> committed.bill(one).isOpenTo(user))
+                            .map(one -> Booking.of(one, committed)),
                     HotelRejection.RESERVATION_NOT_FOUND);
         }
     }
@@ -106,7 +112,9 @@ return Senders.user(request, Optional.empty()).then(user -> Read.good(new Verb.I
                 return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
             }
             List<Guests> inHouse = committed.stays.in(hotel.get().number(), date).stream()
-                    .filter(one -> one.status().holdsRooms()).filter(one -> one.status().isPaid() || committed.bill(one.reservation().get()).isConfirmed())
+                    .filter(one -> one.status().holdsRooms())
+                    .filter(one -> one.status().isPaid()
+                            || committed.bill(one.reservation().get()).isConfirmed())
                     .toList();
             List<Reservation> arriving = inHouse.stream()
                     .filter(one -> one.checkIn().equals(date))
@@ -187,7 +195,8 @@ return Senders.user(request, Optional.empty()).then(user -> Read.good(new Verb.I
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
             String total,
 
-            @Property("PAID, CHECKED_IN, or PENDING if money is due.") Status status) {
+            @Property("PAID, CHECKED_IN, or PENDING if money is due.")
+            Status status) {
         static Arrival of(Reservation one, Hotels committed) {
             Stay stay = one.stay();
             return new Arrival(

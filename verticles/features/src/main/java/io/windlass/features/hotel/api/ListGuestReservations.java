@@ -1,10 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import java.util.stream.Stream;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.record.Since;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.GuestIndex;
 import io.windlass.features.hotel.state.Hotels;
@@ -13,13 +8,17 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.Comparator;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Lists reservations at all hotels, by the end of their holds. */
 final class ListGuestReservations implements Plan<Hotels> {
@@ -54,7 +54,9 @@ final class ListGuestReservations implements Plan<Hotels> {
                     max = 128,
                     pattern = "^[1-8][0-9]{0,18}\\.[!-~]+$")
             Optional<String> cursor,
-@Since(4) @Property(value = "The end user who owns them, instead of email.", example = "ann") Optional<String> user) {}
+
+            @Since(4) @Property(value = "The end user who owns them, instead of email.", example = "ann")
+            Optional<String> user) {}
 
     /** The position of a reservation in the list. */
     private record Place(long nanos, String reservationId) {
@@ -80,15 +82,18 @@ final class ListGuestReservations implements Plan<Hotels> {
     private record Search(Asked asked) implements RowLookup<Hotels, Optional<List<Entry>>> {
         @Override
         public Optional<List<Entry>> read(Hotels committed, Moment now) {
-            GuestIndex index = asked.user.isPresent() ? committed.byUser : asked.email.isPresent()
-                    ? committed.byEmail
-                    : asked.accountId.isPresent() ? committed.byAccount : committed.byTenant;
+            GuestIndex index = asked.user.isPresent()
+                    ? committed.byUser
+                    : asked.email.isPresent()
+                            ? committed.byEmail
+                            : asked.accountId.isPresent() ? committed.byAccount : committed.byTenant;
             if (!index.catchUp()) {
                 return Optional.empty();
             }
             String guest = asked.email
                     .map(text -> text.toLowerCase(Locale.ROOT))
-                    .or(asked::accountId).or(asked::user)
+                    .or(asked::accountId)
+                    .or(asked::user)
                     .orElse(GuestIndex.ANYONE);
             Place last = asked.cursor.map(Place::ofCursor).orElse(new Place(Long.MAX_VALUE, ""));
             int count = asked.limit + 1;
@@ -110,22 +115,39 @@ final class ListGuestReservations implements Plan<Hotels> {
 
     static Endpoint<Hotels> endpoint(String path) {
         return RecordEndpoint.get(627, path, Endpoint.Scope.READ, "Lists all reservations, or those of a guest")
-                .serves(Asked.class, form -> new Verb.Ask<Hotels>(RecordEndpoint.result(GuestReservations.class), request -> of(form.read(request), request))); }
+                .serves(
+                        Asked.class,
+                        form -> new Verb.Ask<Hotels>(
+                                RecordEndpoint.result(GuestReservations.class),
+                                request -> of(form.read(request), request)));
+    }
 
-/** An end user lists its own reservations, or those that its account has paid. */
-private static Read<ListGuestReservations> of(Asked asked, Request request) {
-if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
-return Senders.user(request, asked.user).then(user -> Read.good(new ListGuestReservations(
-new Asked(asked.tenant, asked.email, asked.accountId, asked.limit, asked.cursor, Optional.of(user).filter(any -> !user.isEmpty())))));
-}
-Optional<String> user = request.principal().user();
-return user.isPresent() && !user.equals(asked.accountId) ? Senders.forbidden(asked.email.isPresent() ? "email" : "account_id") : Read.good(new ListGuestReservations(asked));
-}
+    /** An end user lists its own reservations, or those that its account has paid. */
+    private static Read<ListGuestReservations> of(Asked asked, Request request) {
+        if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
+            return Senders.user(request, asked.user)
+                    .then(user -> Read.good(new ListGuestReservations(new Asked(
+                            asked.tenant,
+                            asked.email,
+                            asked.accountId,
+                            asked.limit,
+                            asked.cursor,
+                            Optional.of(user).filter(any -> !user.isEmpty())))));
+        }
+        Optional<String> user = request.principal().user();
+        return user.isPresent() && !user.equals(asked.accountId)
+                ? Senders.forbidden(asked.email.isPresent() ? "email" : "account_id")
+                : Read.good(new ListGuestReservations(asked));
+    }
 
     @Override
     public Step<Hotels, Answer> begin(int partitions) {
-        if (Stream.of(asked.email, asked.accountId, asked.user).filter(Optional::isPresent).count() > 1) {
-            return Plan.refuse(new Malformed(FieldType.INVALID_FIELD, "email", "send one of email, account_id and user"));
+        if (Stream.of(asked.email, asked.accountId, asked.user)
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            return Plan.refuse(
+                    new Malformed(FieldType.INVALID_FIELD, "email", "send one of email, account_id and user"));
         }
         return Plan.each(IntStream.range(0, partitions).mapToObj(Route::at).toList(), this::search)
                 .map(this::page);

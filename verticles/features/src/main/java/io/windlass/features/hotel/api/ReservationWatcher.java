@@ -1,11 +1,10 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Watcher;
@@ -23,8 +22,6 @@ final class ReservationWatcher implements Watcher<Hotels> {
     private ReservationWatcher(Reservation.Id id) {
         this.id = id;
     }
-
-    
 
     /** The message to the page. */
     record News(
@@ -44,7 +41,9 @@ final class ReservationWatcher implements Watcher<Hotels> {
                                 request -> watching(form.read(request), request)));
     }
 
-    private static Read<Verb.Watching<Hotels>> watching(Reservation.Id id, Request request) { return DeskQuestion.ShowReservation.of(id, request).then(first -> Read.good(new Verb.Watching<>(first, new ReservationWatcher(id))));
+    private static Read<Verb.Watching<Hotels>> watching(Reservation.Id id, Request request) {
+        return DeskQuestion.ShowReservation.of(id, request)
+                .then(first -> Read.good(new Verb.Watching<>(first, new ReservationWatcher(id))));
     }
 
     /** A draft that has expired is forgotten a day later. */

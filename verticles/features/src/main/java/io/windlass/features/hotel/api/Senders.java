@@ -1,21 +1,26 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.kernel.field.FieldTypes;
-import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.field.Field;
-import io.windlass.kernel.endpoint.Access;
-import io.windlass.kernel.field.Read;
-import java.util.Optional;
-import io.windlass.kernel.endpoint.Request;
-import java.util.List;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Access;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import java.util.List;
+import java.util.Optional;
+
 /** Tells whether an end user or the hotel sends a request about a reservation. */
 final class Senders {
-    static final Field<String> BY = Field.optional("by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
+    static final Field<String> BY =
+            Field.optional("by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
 
     /** The hotel overrules the policy, which needs the scope operate. */
-    static final Access GUEST_OR_HOTEL = new Access.Raised(Endpoint.Scope.WRITE, Endpoint.Scope.OPERATE, List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel")));
+    static final Access GUEST_OR_HOTEL = new Access.Raised(
+            Endpoint.Scope.WRITE,
+            Endpoint.Scope.OPERATE,
+            List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel")));
 
     private Senders() {}
 
@@ -38,6 +43,7 @@ final class Senders {
 
     /** Refuses a member that the nodes of 0.3.0 would ignore. */
     static <T> Read<T> tooNew(String field) {
-        return Read.bad(Malformed.FORBIDDEN, field, field + " needs format 4: finish the upgrade with POST /v1/cluster/format");
+        return Read.bad(
+                Malformed.FORBIDDEN, field, field + " needs format 4: finish the upgrade with POST /v1/cluster/format");
     }
 }

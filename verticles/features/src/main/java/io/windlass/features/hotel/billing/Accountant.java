@@ -1,32 +1,33 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.features.hotel.state.Folio;
-import io.windlass.features.hotel.state.HotelWebhooks;
-import java.util.stream.Stream;
-import io.windlass.features.hotel.state.RefusedRefunds;
 import io.windlass.features.hotel.rules.ChangeReservation;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.payment.provider.PaymentSettings;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.state.PaymentOutcome;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.features.payment.orders.PaymentOrder;
-import io.windlass.kernel.effect.Retry;
-import java.util.function.Consumer;
-import io.windlass.features.hotel.state.Charges;
-import io.windlass.features.hotel.state.UnpaidRooms;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.features.hotel.state.Stay;
-import io.windlass.features.hotel.state.Tidings;
-import io.windlass.features.hotel.state.HotelRejection;
-import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
-import java.time.LocalDate;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Charges;
+import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.payment.state.PaymentOutcome.Standing;
+import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.hotel.state.RefusedRefunds;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.Stay;
+import io.windlass.features.hotel.state.Tender;
+import io.windlass.features.hotel.state.Tidings;
+import io.windlass.features.hotel.state.UnpaidRooms;
+import io.windlass.features.payment.orders.PaymentOrder;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.PaymentOutcome.Standing;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /**
  * Changes a reservation with its bill. An event states charges or payments; the refunds, the taken rooms and the status
  * follow from them in {@link #store}. Used by one event.
@@ -57,7 +58,9 @@ final class Accountant {
         this.earlier = state.reservations.find(id).orElseThrow();
         this.before = state.bill(earlier);
         this.till = new Till(state, before, moment);
-        this.now = earlier.with(earlier.status(), earlier.money().given(Reservation.Giving.NOTHING, 0).opened(false));
+        this.now = earlier.with(
+                earlier.status(),
+                earlier.money().given(Reservation.Giving.NOTHING, 0).opened(false));
         this.user = before.user();
         this.charges = before.charges();
         this.isConfirmed = before.isConfirmed();
@@ -65,7 +68,9 @@ final class Accountant {
         this.pending = before.pending();
         this.successor = before.successor();
         this.annulment = before.annulment();
-        this.retryNanos = before.schedule().retryNanos() == Retry.NEVER ? 0 : before.schedule().retryNanos();
+        this.retryNanos = before.schedule().retryNanos() == Retry.NEVER
+                ? 0
+                : before.schedule().retryNanos();
         this.isReleased = before.schedule().isReleased();
     }
 
@@ -101,7 +106,12 @@ final class Accountant {
             isConfirmed = true;
         } else {
             int attempt = money.attempts() + 1;
-            Movement payment = Movement.payment(till.next(), payer, bill.due(), Movement.Cause.NONE, now.id().transaction(attempt));
+            Movement payment = Movement.payment(
+                    till.next(),
+                    payer,
+                    bill.due(),
+                    Movement.Cause.NONE,
+                    now.id().transaction(attempt));
             money = payment.isByCard()
                     ? money.paying(PayBill.page(attempt, ticket), payer.partition(), sequence)
                     : money.paying(payer.accountId(), payer.partition(), sequence);
@@ -117,13 +127,21 @@ final class Accountant {
             move(next.target(), next.charges());
             return;
         }
-        pending = Optional.of(new Bill.Proposal(new Folio.PendingChange(payment.get().number(), next.target(), change.page()), next.charges()));
-        till.collect(payment.get(), next.target().stay(), user, change.asked().returnUrl().orElse(""), change.ticket());
+        pending = Optional.of(new Bill.Proposal(
+                new Folio.PendingChange(payment.get().number(), next.target(), change.page()), next.charges()));
+        till.collect(
+                payment.get(),
+                next.target().stay(),
+                user,
+                change.asked().returnUrl().orElse(""),
+                change.ticket());
     }
 
     /** Sets a status, which takes or frees the rooms from the night {@code firstOpen} on. */
     void note(Status status, LocalDate firstOpen) {
-        boolean keepsArrival = pending.filter(one -> one.change().target().stay().checkIn().equals(now.stay().checkIn())).isPresent();
+        boolean keepsArrival = pending.filter(one ->
+                        one.change().target().stay().checkIn().equals(now.stay().checkIn()))
+                .isPresent();
         if (!status.holdsRooms() || !keepsArrival) {
             abandonChange();
         }
@@ -145,10 +163,11 @@ final class Accountant {
     void repeatRefunds(Optional<TransferOrder.Party> account) {
         for (Tender one : till.tenders(each -> each.owed() > 0)) {
             boolean isByCard = one.payment().isByCard();
-            till.put(one.granting(0, account
-                    .filter(any -> before.has(each -> each.number() == one.number() && each.isStuck()))
-                    .filter(any -> !isByCard || !before.has(Accountant::isRetried))
-                    .orElse(isByCard ? one.payment().party() : one.payee())));
+            till.put(one.granting(
+                    0,
+                    account.filter(any -> before.has(each -> each.number() == one.number() && each.isStuck()))
+                            .filter(any -> !isByCard || !before.has(Accountant::isRetried))
+                            .orElse(isByCard ? one.payment().party() : one.payee())));
         }
     }
 
@@ -165,7 +184,10 @@ final class Accountant {
 
     void eraseGuest() {
         Stay stay = now.stay();
-        now = now.with(now.roomType(), new Stay(stay.hotelId(), stay.roomType(), stay.checkIn(), stay.checkOut(), stay.rooms(), ERASED), now.nights());
+        now = now.with(
+                now.roomType(),
+                new Stay(stay.hotelId(), stay.roomType(), stay.checkIn(), stay.checkOut(), stay.rooms(), ERASED),
+                now.nights());
         user = "";
         annulment = annulment.map(one -> new Bill.Annulment(one.by(), "", one.credit(), one.otherRefunds()));
         before.tenders().forEach(till::eraseBuyer);
@@ -174,7 +196,12 @@ final class Accountant {
     /** Takes the wallet's answer to a payment, or to its refund. */
     void hear(Tender tender, int refusal) {
         if (tender.isOpen()) {
-            advance(tender, tender.with(refusal == 0 ? tender.payment().with(State.SUCCEEDED) : tender.payment().refused(refusal)));
+            advance(
+                    tender,
+                    tender.with(
+                            refusal == 0
+                                    ? tender.payment().with(State.SUCCEEDED)
+                                    : tender.payment().refused(refusal)));
             return;
         }
         int attempt = till.refunded(tender, refusal == 0);
@@ -185,10 +212,14 @@ final class Accountant {
 
     /** Takes a statement about a card. */
     void hear(Tender tender, PaymentOutcome outcome, Standing standing) {
-        Tender after = tender.told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK).with(stated(tender, standing, outcome.refusal()));
-        long elsewhere = after.granted() - tender.granted();
+        Tender after = tender.told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
+                .with(stated(tender, standing, outcome.refusal()));
+        long elsewhere = standing.lost() == tender.standing().lost()
+                ? Math.max(0, after.refunded() - tender.refunded())
+                : after.granted() - tender.granted();
         goodwill += elsewhere;
-        annulment = annulment.map(one -> new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere));
+        annulment = annulment.map(
+                one -> new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere));
         advance(tender, after);
         if (!outcome.refundId().isEmpty()) {
             State refund = switch (outcome.news()) {
@@ -210,7 +241,10 @@ final class Accountant {
             case OPEN, DEBITING -> payment.with(State.PENDING);
             case DISPUTED -> payment.with(State.DISPUTED);
             case PAID -> made;
-            case ENDED -> tender.isMade() ? made : payment.refused(refusal == 0 ? payment.progress().refusal() : refusal);
+            case ENDED ->
+                tender.isMade()
+                        ? made
+                        : payment.refused(refusal == 0 ? payment.progress().refusal() : refusal);
         };
     }
 
@@ -226,7 +260,9 @@ final class Accountant {
             } else if (!after.isOpen()) {
                 abandonChange();
             }
-        } else if (after.isMade() && !tender.isMade() && after.payment().progress().refusal() != 0) {
+        } else if (after.isMade()
+                && !tender.isMade()
+                && after.payment().progress().refusal() != 0) {
             till.put(after.granting(after.kept(), after.payee()));
         }
         if (after.isMade() && !tender.isMade()) {
@@ -240,16 +276,21 @@ final class Accountant {
         if (successor.isPresent() && !bill().has(Tender::isOpen)) {
             TransferOrder.Party account = successor.get();
             successor = Optional.empty();
-            if (bill().due() > 0) { pay(account, "", PayBill.NO_TICKET, now.money().paid()); }
+            if (bill().due() > 0) {
+                pay(account, "", PayBill.NO_TICKET, now.money().paid());
+            }
         }
     }
 
     /** Ends the pending change. The refusal marks its payment, which goes back if it still arrives. */
     private void abandonChange() {
-        for (Tender one : till.tenders(each -> pending.filter(next -> next.change().payment() == each.number()).isPresent())) {
+        for (Tender one : till.tenders(each ->
+                pending.filter(next -> next.change().payment() == each.number()).isPresent())) {
             till.withdraw(one);
             if (one.payment().progress().refusal() == 0) {
-                till.put(one.with(one.payment().refused(HotelRejection.CHANGE_NOT_PAID.number()).with(one.payment().state())));
+                till.put(one.with(one.payment()
+                        .refused(HotelRejection.CHANGE_NOT_PAID.number())
+                        .with(one.payment().state())));
             }
         }
         pending = Optional.empty();
@@ -275,7 +316,9 @@ final class Accountant {
     }
 
     private static boolean isEarned(Tender one) {
-        return one.isMade() && one.payment().isByCard() && one.granted() < one.payment().amount();
+        return one.isMade()
+                && one.payment().isByCard()
+                && one.granted() < one.payment().amount();
     }
 
     private Bill bill() {
@@ -283,7 +326,20 @@ final class Accountant {
     }
 
     private Bill bill(Folio.Schedule schedule) {
-        return new Bill(now.id(), user, before.taxes(), charges, till.tenders(any -> true), till.refunds(), till.next(), isConfirmed, goodwill, pending, successor, annulment, schedule);
+        return new Bill(
+                now.id(),
+                user,
+                before.taxes(),
+                charges,
+                till.tenders(any -> true),
+                till.refunds(),
+                till.next(),
+                isConfirmed,
+                goodwill,
+                pending,
+                successor,
+                annulment,
+                schedule);
     }
 
     private void store() {
@@ -314,10 +370,14 @@ final class Accountant {
 
     /** Card money is not released while it includes a refund that payments have not set aside. */
     private Folio.Schedule schedule(Bill bill) {
-        boolean isHeld = isReleased || !bill.has(Accountant::isEarned) || bill.has(one -> isEarned(one) && one.owed() > one.standing().owed());
+        boolean isHeld = isReleased
+                || !bill.has(Accountant::isEarned)
+                || bill.has(one -> isEarned(one) && one.owed() > one.standing().owed());
         return new Folio.Schedule(
                 bill.has(Accountant::isRetried) ? retryNanos : Retry.NEVER,
-                isHeld ? Retry.NEVER : bill.asPaid(now).endNanos(), isReleased, bill.has(Tender::isStuck));
+                isHeld ? Retry.NEVER : bill.asPaid(now).endNanos(),
+                isReleased,
+                bill.has(Tender::isStuck));
     }
 
     private void takeRooms(Bill after) {
@@ -325,11 +385,16 @@ final class Accountant {
             return;
         }
         Stream.of(before, after)
-                .flatMap(bill -> Stream.concat(Stream.of(bill.charges()), bill.pending().map(Bill.Proposal::charges).stream()))
+                .flatMap(bill ->
+                        Stream.concat(Stream.of(bill.charges()), bill.pending().map(Bill.Proposal::charges).stream()))
                 .flatMap(each -> each.lines().stream())
                 .map(Charges.RoomNight::night)
                 .distinct()
                 .filter(id -> after.held(id) != before.held(id))
-                .forEach(id -> state.nights.change(id.roomType(), id.date(), id.date().plusDays(1), night -> night.plus(after.held(id) - before.held(id))));
+                .forEach(id -> state.nights.change(
+                        id.roomType(),
+                        id.date(),
+                        id.date().plusDays(1),
+                        night -> night.plus(after.held(id) - before.held(id))));
     }
 }

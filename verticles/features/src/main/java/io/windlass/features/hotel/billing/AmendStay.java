@@ -1,28 +1,29 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.features.hotel.state.Folio;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.table.Key;
 import io.windlass.features.hotel.rules.ChangeReservation;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.endpoint.Preconditions;
-import io.windlass.kernel.rule.Event;
-import io.windlass.features.hotel.state.Charges;
-import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.rules.Rebooking;
-import io.windlass.kernel.rule.LastingCommand;
-import io.windlass.features.hotel.state.HotelDocuments;
-import io.windlass.features.hotel.state.Booking;
-import io.windlass.features.hotel.state.HotelRejection;
-import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
-import io.windlass.kernel.rule.Outcome;
-import java.time.LocalDate;
 import io.windlass.features.hotel.rules.StayEvent;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Booking;
+import io.windlass.features.hotel.state.Charges;
+import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Tender;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.time.LocalDate;
+import java.util.Optional;
+
 /**
  * Changes the dates, rooms or guest of a reservation. If it costs more, the reservation stays as it is until the
  * difference is paid.
@@ -73,18 +74,24 @@ public record AmendStay(ChangeReservation change, boolean isWaived) implements B
         if (next.charges().lines().size() > Charges.LINES_MAX || (payment.isPresent() && bill.isFull())) {
             return Outcome.refused(HotelRejection.TOO_MANY_CHANGES);
         }
-        return change.asked().unexpected(state.money(now.id()), total)
+        return change.asked()
+                .unexpected(state.money(now.id()), total)
                 .or(() -> payment.flatMap(any -> change.unpayable(state, difference, moment)))
                 .<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(() -> Outcome.logged(payment.isPresent()
-                        ? new BillEvent.AmendmentPaying(this, next, payment.get())
-                        : new BillEvent.StayAmended(this, next, total, difference)));
+                .orElseGet(() -> Outcome.logged(
+                        payment.isPresent()
+                                ? new BillEvent.AmendmentPaying(this, next, payment.get())
+                                : new BillEvent.StayAmended(this, next, total, difference)));
     }
 
     /** The answer for the change that {@code tender} is for. One that is neither pending nor refused was applied. */
     static Answer outcome(Hotels state, Bill bill, Tender tender) {
-        Optional<Reservation.Online> page = bill.pending().map(Bill.Proposal::change).filter(one -> one.payment() == tender.number()).map(Folio.PendingChange::page);
-        Movement payment = page.isPresent() ? tender.payment() : tender.payment().with(Movement.State.SUCCEEDED);
+        Optional<Reservation.Online> page = bill.pending()
+                .map(Bill.Proposal::change)
+                .filter(one -> one.payment() == tender.number())
+                .map(Folio.PendingChange::page);
+        Movement payment =
+                page.isPresent() ? tender.payment() : tender.payment().with(Movement.State.SUCCEEDED);
         return HotelDocuments.ChangedStay.paidBy(state, bill.id(), payment, page.orElse(Reservation.Online.NONE));
     }
 
@@ -97,7 +104,8 @@ public record AmendStay(ChangeReservation change, boolean isWaived) implements B
     @Override
     public Optional<Answer> mismatch(Hotels state, Event<Hotels> first, Moment moment) {
         Optional<Answer> other = first.cause(state) instanceof AmendStay cause
-                ? Optional.<Answer>of(Answer.rejected(change.idTaken())).filter(any -> !cause.change.asked().equals(change.asked()) || cause.isWaived != isWaived)
+                ? Optional.<Answer>of(Answer.rejected(change.idTaken()))
+                        .filter(any -> !cause.change.asked().equals(change.asked()) || cause.isWaived != isWaived)
                 : change.mismatch(state, first, moment);
         boolean isDropped = (first instanceof BillEvent.AmendmentPaying || first instanceof StayEvent.ChangePaying)
                 && state.bills.find(reservation()).flatMap(this::payment).isEmpty();
@@ -111,7 +119,12 @@ public record AmendStay(ChangeReservation change, boolean isWaived) implements B
 
     @Override
     public boolean isOpen(Hotels committed) {
-        return committed.bills.find(reservation()).flatMap(this::payment).filter(one -> one.payment().state() == Movement.State.ORDERED).isPresent();
+        return committed
+                .bills
+                .find(reservation())
+                .flatMap(this::payment)
+                .filter(one -> one.payment().state() == Movement.State.ORDERED)
+                .isPresent();
     }
 
     @Override

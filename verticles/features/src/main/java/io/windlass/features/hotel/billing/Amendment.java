@@ -1,23 +1,24 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.features.hotel.state.Folio;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.time.LocalDate;
-import java.util.Map;
-import java.util.List;
-import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Charges.RoomNight;
+import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** A stay and its charges after a change. */
 public record Amendment(Folio.Target target, Charges charges) {
     /**
-     * Prices a change. Past lines stay, and so do the oldest lines of each night that is still wanted. A room that moves
-     * to another type keeps its policy, which then applies to the fall of its price.
+     * Prices a change. Past lines stay, and so do the oldest lines of each night that is still wanted. A room that
+     * moves to another type keeps its policy, which then applies to the fall of its price.
      *
      * @param wanted has today's price for each night that needs more rooms
      * @param isWaived whether cancelled lines are free
@@ -26,7 +27,8 @@ public record Amendment(Folio.Target target, Charges charges) {
         Bill bill = state.bill(now);
         LocalDate firstOpen = firstOpen(bill, today);
         List<Hotel.RefundStep> steps = bill.isConfirmed()
-                ? state.hotels.find(now.id().hotelId()).orElseThrow().profile().cancellation() : now.cancellation();
+                ? state.hotels.find(now.id().hotelId()).orElseThrow().profile().cancellation()
+                : now.cancellation();
         Map<LocalDate, RoomNight> missing = new TreeMap<>();
         Charges.of(wanted, steps, true).lines().forEach(line -> missing.put(line.date(), line));
         missing.keySet().removeIf(firstOpen::isAfter);
@@ -42,14 +44,17 @@ public record Amendment(Folio.Target target, Charges charges) {
             long rate = old.typeNumber() == next.typeNumber() ? old.rate() : next.rate();
             Charges.Policy policy = bill.isConfirmed() ? old.policy() : next.policy();
             lines.add(new RoomNight(old.date(), next.typeNumber(), next.roomType(), rooms, rate, policy, true));
-            cancelled.add(new Charges.Part(policy, old.rooms() * old.rate() - rooms * Math.min(rate, old.rate()), old.rooms() - rooms));
+            cancelled.add(new Charges.Part(
+                    policy, old.rooms() * old.rate() - rooms * Math.min(rate, old.rate()), old.rooms() - rooms));
             missing.put(old.date(), next.with(next.rooms() - rooms, true));
         }
         lines.addAll(missing.values());
         lines.removeIf(line -> line.rooms() == 0);
         lines.sort(Comparator.comparing(RoomNight::date));
         long fee = isWaived || !bill.isConfirmed() ? 0 : bill.charges().fee(cancelled, bill.taxes(), today);
-        return new Amendment(withFirstRates(wanted, lines), new Charges(List.copyOf(lines), bill.charges().fees() + fee));
+        return new Amendment(
+                withFirstRates(wanted, lines),
+                new Charges(List.copyOf(lines), bill.charges().fees() + fee));
     }
 
     /** The first night that can change. Nobody has slept in the rooms of a draft. */
@@ -60,6 +65,9 @@ public record Amendment(Folio.Target target, Charges charges) {
     private static Folio.Target withFirstRates(Folio.Target wanted, List<RoomNight> lines) {
         Map<LocalDate, Reservation.Price> rates = new TreeMap<>();
         lines.forEach(line -> rates.putIfAbsent(line.date(), new Reservation.Price(line.date(), line.rate())));
-        return new Folio.Target(wanted.roomType(), wanted.stay(), wanted.nights().stream().map(night -> rates.get(night.date())).toList());
+        return new Folio.Target(
+                wanted.roomType(),
+                wanted.stay(),
+                wanted.nights().stream().map(night -> rates.get(night.date())).toList());
     }
 }

@@ -1,29 +1,37 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.features.hotel.state.RoomType;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.state.PaymentOutcome;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.record.RecordCommand;
-import io.windlass.features.hotel.state.Hotel;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.features.hotel.state.HotelDocuments;
-import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.rules.Movements;
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.RoomType;
+import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.time.LocalDate;
-import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Reservation.Status;
+import java.util.Optional;
+
 /** A command about one reservation and its bill. */
 public sealed interface BillCommand extends RecordCommand<Hotels>
-        permits PayBill, AmendStay, CancelStay, BillCommand.AttendStay, BillCommand.CheckCards, BillCommand.RefundAgain, BillCommand.TendBill, BillCommand.EraseGuest {
+        permits PayBill,
+                AmendStay,
+                CancelStay,
+                BillCommand.AttendStay,
+                BillCommand.CheckCards,
+                BillCommand.RefundAgain,
+                BillCommand.TendBill,
+                BillCommand.EraseGuest {
     Reservation.Id reservation();
 
     /** The end user who sends it; empty for a key. */
@@ -64,15 +72,19 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
             if (from == status) {
                 return Outcome.answered(Answer.done(new HotelDocuments.Attendance(reservation, status)));
             }
-            if (status == Status.CHECKED_OUT ? from != Status.CHECKED_IN : from != Status.PAID && from != Status.NO_SHOW) {
+            if (status == Status.CHECKED_OUT
+                    ? from != Status.CHECKED_IN
+                    : from != Status.PAID && from != Status.NO_SHOW) {
                 return Outcome.answered(HotelRejection.wrongStatus(now.status()));
             }
             LocalDate today = state.today(reservation, moment.timeNanos());
             if (today.isBefore(now.stay().checkIn())) {
                 return Outcome.refused(HotelRejection.STAY_NOT_BEGUN);
             }
-            Optional<HotelRejection> refusal = status == Status.CHECKED_IN ? ofArrival(state, now, bill, today) : Optional.empty();
-            return refusal.map(Outcome::<Hotels>refused).orElseGet(() -> Outcome.logged(new BillEvent.StayAttended(this, today)));
+            Optional<HotelRejection> refusal =
+                    status == Status.CHECKED_IN ? ofArrival(state, now, bill, today) : Optional.empty();
+            return refusal.map(Outcome::<Hotels>refused)
+                    .orElseGet(() -> Outcome.logged(new BillEvent.StayAttended(this, today)));
         }
 
         private Optional<HotelRejection> ofArrival(Hotels state, Reservation now, Bill bill, LocalDate today) {
@@ -83,13 +95,18 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
             if (bill.has(one -> one.isTest() && one.isAsked())) {
                 return Optional.of(HotelRejection.PAYMENT_PENDING);
             }
-            if (bill.due() > 0 && bill.has(one -> one.standing().mode() == PaymentOutcome.Mode.VOID && one.payment().state() != Movement.State.FAILED)) {
+            if (bill.due() > 0
+                    && bill.has(one -> one.standing().mode() == PaymentOutcome.Mode.VOID
+                            && one.payment().state() != Movement.State.FAILED)) {
                 return Optional.of(HotelRejection.PAID_WITH_TEST_MONEY);
             }
             Hotel hotel = state.hotels.find(reservation.hotelId()).orElseThrow();
-            RoomType type = state.roomTypes.find(new RoomType.Id(reservation.tenant(), stay.hotelId(), stay.roomType())).orElseThrow();
+            RoomType type = state.roomTypes
+                    .find(new RoomType.Id(reservation.tenant(), stay.hotelId(), stay.roomType()))
+                    .orElseThrow();
             boolean isResold = now.status() == Status.NO_SHOW
-                    && today.datesUntil(stay.checkOut()).anyMatch(date -> state.offer(hotel, type, date).left() < stay.rooms());
+                    && today.datesUntil(stay.checkOut())
+                            .anyMatch(date -> state.offer(hotel, type, date).left() < stay.rooms());
             return Optional.of(HotelRejection.SOLD_OUT).filter(any -> isResold);
         }
     }
@@ -103,7 +120,8 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
         @Override
         public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
             boolean isInDoubt = (isArrival || !state.bills.contains(reservation))
-                    && bill.has(one -> one.payment().isByCard() && one.standing().mode() != PaymentOutcome.Mode.LIVE);
+                    && bill.has(
+                            one -> one.payment().isByCard() && one.standing().mode() != PaymentOutcome.Mode.LIVE);
             return isInDoubt ? Outcome.logged(new BillEvent.CardsChecked(this)) : Outcome.answered(Answer.done());
         }
     }
@@ -113,7 +131,8 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
     record RefundAgain(Reservation.Id reservation, Optional<TransferOrder.Party> account) implements BillCommand {
         @Override
         public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
-            Optional<Answer> refusal = account.flatMap(to -> Movements.refusal(state, reservation, Movements.located(to, moment)));
+            Optional<Answer> refusal =
+                    account.flatMap(to -> Movements.refusal(state, reservation, Movements.located(to, moment)));
             if (refusal.isPresent()) {
                 return Outcome.answered(refusal.get());
             }
@@ -126,12 +145,16 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
         }
     }
 
-    /** Retries refunds that the wallet has refused, and releases card money. Sent by the node, perhaps more than once. */
+    /**
+     * Retries refunds that the wallet has refused, and releases card money. Sent by the node, perhaps more than once.
+     */
     @Message(value = 0x0630, format = 4)
     record TendBill(Reservation.Id reservation) implements BillCommand {
         @Override
         public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
-            return bill.dueNanos() <= moment.timeNanos() ? Outcome.logged(new BillEvent.BillTended(this)) : Outcome.answered(Answer.done());
+            return bill.dueNanos() <= moment.timeNanos()
+                    ? Outcome.logged(new BillEvent.BillTended(this))
+                    : Outcome.answered(Answer.done());
         }
     }
 
@@ -140,7 +163,9 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
     record EraseGuest(Reservation.Id reservation) implements BillCommand {
         @Override
         public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
-            return bill.has(Tender::isOpen) ? Outcome.refused(HotelRejection.PAYMENT_PENDING) : Outcome.logged(new BillEvent.GuestErased(this, now.status()));
+            return bill.has(Tender::isOpen)
+                    ? Outcome.refused(HotelRejection.PAYMENT_PENDING)
+                    : Outcome.logged(new BillEvent.GuestErased(this, now.status()));
         }
     }
 }

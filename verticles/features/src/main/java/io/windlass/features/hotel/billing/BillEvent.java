@@ -1,111 +1,198 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.answer.Answer;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.record.RecordEvent;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.features.hotel.state.HotelDocuments;
-import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.features.hotel.rules.Movements;
-import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
-import java.time.LocalDate;
 import io.windlass.features.hotel.rules.StayEvent;
-import java.util.function.BooleanSupplier;
+import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.Tender;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.DeferringEvent;
+import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
 /** The events of requests about a stay. Amounts are minor units. */
 public sealed interface BillEvent extends RecordEvent<Hotels> {
-/** An event whose answer waits for the refunds and statements that it has ordered. */
-sealed interface Ordering extends BillEvent, DeferringEvent<Hotels> {
-@Override BillCommand cause();
+    /** An event whose answer waits for the refunds and statements that it has ordered. */
+    sealed interface Ordering extends BillEvent, DeferringEvent<Hotels> {
+        @Override
+        BillCommand cause();
 
-@Override default BooleanSupplier awaited(Hotels committed, Moment moment) {
-return () -> committed.bills.find(cause().reservation()).filter(bill -> bill.has(Tender::isAsked)).isEmpty(); }
-}
+        @Override
+        default BooleanSupplier awaited(Hotels committed, Moment moment) {
+            return () -> committed
+                    .bills
+                    .find(cause().reservation())
+                    .filter(bill -> bill.has(Tender::isAsked))
+                    .isEmpty();
+        }
+    }
 
-/** Rooms are held for an end user. */
-@Message(value = 0x06A2, format = 4)
-record DraftedForUser(String user, StayEvent.DraftedWithTaxes taxed) implements BillEvent {
-@Override public DraftForUser cause() { return new DraftForUser(taxed.drafted().key().orElseThrow(), user, taxed.drafted().draft()); }
+    /** Rooms are held for an end user. */
+    @Message(value = 0x06A2, format = 4)
+    record DraftedForUser(String user, StayEvent.DraftedWithTaxes taxed) implements BillEvent {
+        @Override
+        public DraftForUser cause() {
+            return new DraftForUser(
+                    taxed.drafted().key().orElseThrow(), user, taxed.drafted().draft());
+        }
 
-@Override public void evolve(Hotels state, Moment moment) { taxed.evolve(state, moment);
-Accountant.work(state, taxed.drafted().id(state, moment), moment, books -> books.own(user)); }
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            taxed.evolve(state, moment);
+            Accountant.work(state, taxed.drafted().id(state, moment), moment, books -> books.own(user));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { return taxed.answer(state, moment); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return taxed.answer(state, moment);
+        }
+    }
 
-/** A payment was ordered. {@code attempt} is 0 for a free stay, and for an account that replaces a card. */
-@Message(value = 0x06A5, format = 4)
-record BillPaying(PayBill cause, long total, int attempt) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) { TransferOrder.Party payer = Movements.located(cause.payer(), moment); Accountant.work(state, cause.reservation(), moment, books -> books.pay(payer, cause.returnUrl(), cause.ticket(), moment.sequence())); }
+    /** A payment was ordered. {@code attempt} is 0 for a free stay, and for an account that replaces a card. */
+    @Message(value = 0x06A5, format = 4)
+    record BillPaying(PayBill cause, long total, int attempt) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            TransferOrder.Party payer = Movements.located(cause.payer(), moment);
+            Accountant.work(
+                    state,
+                    cause.reservation(),
+                    moment,
+                    books -> books.pay(payer, cause.returnUrl(), cause.ticket(), moment.sequence()));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { Reservation.Id id = cause.reservation();
-String shown = state.money(id).format(total);
-if (total == 0) { return Answer.created(HotelDocuments.payment(id, Status.PAID, shown, 0, moment.position())); }
-String page = state.page(PayBill.page(attempt, cause.ticket()));
-return new Answer.Accepted(Answer.Success.PENDING, cause.isByCard() ? HotelDocuments.online(id, Status.PENDING, shown, attempt, page, moment.position()) : HotelDocuments.payment(id, Status.PENDING, shown, attempt, moment.position())); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            Reservation.Id id = cause.reservation();
+            String shown = state.money(id).format(total);
+            if (total == 0) {
+                return Answer.created(HotelDocuments.payment(id, Status.PAID, shown, 0, moment.position()));
+            }
+            String page = state.page(PayBill.page(attempt, cause.ticket()));
+            return new Answer.Accepted(
+                    Answer.Success.PENDING,
+                    cause.isByCard()
+                            ? HotelDocuments.online(id, Status.PENDING, shown, attempt, page, moment.position())
+                            : HotelDocuments.payment(id, Status.PENDING, shown, attempt, moment.position()));
+        }
+    }
 
-/** A stay changed, and had nothing to pay. */
-@Message(value = 0x06A8, format = 4)
-record StayAmended(AmendStay cause, Amendment next, long total, long difference) implements Ordering {
-@Override public void evolve(Hotels state, Moment moment) { state.changes.add(cause.change(), moment); Accountant.work(state, cause.reservation(), moment, books -> books.amend(cause.change(), next, Optional.empty())); }
+    /** A stay changed, and had nothing to pay. */
+    @Message(value = 0x06A8, format = 4)
+    record StayAmended(AmendStay cause, Amendment next, long total, long difference) implements Ordering {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            state.changes.add(cause.change(), moment);
+            Accountant.work(
+                    state, cause.reservation(), moment, books -> books.amend(cause.change(), next, Optional.empty()));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return HotelDocuments.ChangedStay.free(state, cause.reservation(), total, difference);
+        }
+    }
 
-/** The payment for a change was ordered, and its further rooms are held. */
-@Message(value = 0x06AB, format = 4)
-record AmendmentPaying(AmendStay cause, Amendment next, Movement payment) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) { state.changes.add(cause.change(), moment); Accountant.work(state, cause.reservation(), moment, books -> books.amend(cause.change(), next, Optional.of(payment))); }
+    /** The payment for a change was ordered, and its further rooms are held. */
+    @Message(value = 0x06AB, format = 4)
+    record AmendmentPaying(AmendStay cause, Amendment next, Movement payment) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            state.changes.add(cause.change(), moment);
+            Accountant.work(
+                    state,
+                    cause.reservation(),
+                    moment,
+                    books -> books.amend(cause.change(), next, Optional.of(payment)));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { return HotelDocuments.ChangedStay.paidBy(state, cause.reservation(), payment, cause.change().page()); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return HotelDocuments.ChangedStay.paidBy(
+                    state, cause.reservation(), payment, cause.change().page());
+        }
+    }
 
-/** A stay is cancelled from the night {@code firstOpen} on, and {@code credit} of its total is forgiven. */
-@Message(value = 0x06AE, format = 4)
-record StayCancelled(CancelStay cause, long credit, LocalDate firstOpen) implements Ordering {
-@Override public void evolve(Hotels state, Moment moment) { String by = cause.isByHotel() ? "hotel" : "guest"; Accountant.work(state, cause.reservation(), moment, books -> books.cancel(by, cause.reason(), credit, firstOpen)); }
-}
+    /** A stay is cancelled from the night {@code firstOpen} on, and {@code credit} of its total is forgiven. */
+    @Message(value = 0x06AE, format = 4)
+    record StayCancelled(CancelStay cause, long credit, LocalDate firstOpen) implements Ordering {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            String by = cause.isByHotel() ? "hotel" : "guest";
+            Accountant.work(
+                    state, cause.reservation(), moment, books -> books.cancel(by, cause.reason(), credit, firstOpen));
+        }
+    }
 
-/** A guest has arrived, has left, or has not come. */
-@Message(value = 0x06B1, format = 4)
-record StayAttended(BillCommand.AttendStay cause, LocalDate today) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) {  Accountant.work(state, cause.reservation(), moment, books -> books.note(cause.status(), today)); }
+    /** A guest has arrived, has left, or has not come. */
+    @Message(value = 0x06B1, format = 4)
+    record StayAttended(BillCommand.AttendStay cause, LocalDate today) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            Accountant.work(state, cause.reservation(), moment, books -> books.note(cause.status(), today));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { return Answer.done(new HotelDocuments.Attendance(cause.reservation(), cause.status())); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return Answer.done(new HotelDocuments.Attendance(cause.reservation(), cause.status()));
+        }
+    }
 
-/** Statements about the cards of a stay were ordered. */
-@Message(value = 0x06B4, format = 4)
-record CardsChecked(BillCommand.CheckCards cause) implements Ordering {
-@Override public void evolve(Hotels state, Moment moment) {  Accountant.work(state, cause.reservation(), moment, Accountant::ask); }
-}
+    /** Statements about the cards of a stay were ordered. */
+    @Message(value = 0x06B4, format = 4)
+    record CardsChecked(BillCommand.CheckCards cause) implements Ordering {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            Accountant.work(state, cause.reservation(), moment, Accountant::ask);
+        }
+    }
 
-/** The refused refunds were ordered again. */
-@Message(value = 0x06B7, format = 4)
-record RefundsReordered(BillCommand.RefundAgain cause, long amount) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) { Optional<TransferOrder.Party> account = cause.account().map(to -> Movements.located(to, moment)); Accountant.work(state, cause.reservation(), moment, books -> books.repeatRefunds(account)); }
+    /** The refused refunds were ordered again. */
+    @Message(value = 0x06B7, format = 4)
+    record RefundsReordered(BillCommand.RefundAgain cause, long amount) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            Optional<TransferOrder.Party> account = cause.account().map(to -> Movements.located(to, moment));
+            Accountant.work(state, cause.reservation(), moment, books -> books.repeatRefunds(account));
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { Reservation.Id id = cause.reservation();
-return new Answer.Accepted(amount == 0 ? Answer.Success.DONE : Answer.Success.PENDING, new HotelDocuments.RepeatedRefund(id, state.money(id).format(amount))); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            Reservation.Id id = cause.reservation();
+            return new Answer.Accepted(
+                    amount == 0 ? Answer.Success.DONE : Answer.Success.PENDING,
+                    new HotelDocuments.RepeatedRefund(id, state.money(id).format(amount)));
+        }
+    }
 
-/** The scheduled work of a bill was done. */
-@Message(value = 0x06BA, format = 4)
-record BillTended(BillCommand.TendBill cause) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) {  Accountant.work(state, cause.reservation(), moment, Accountant::tend); }
-}
+    /** The scheduled work of a bill was done. */
+    @Message(value = 0x06BA, format = 4)
+    record BillTended(BillCommand.TendBill cause) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            Accountant.work(state, cause.reservation(), moment, Accountant::tend);
+        }
+    }
 
-/** A reservation no longer names its guest. */
-@Message(value = 0x06BD, format = 4)
-record GuestErased(BillCommand.EraseGuest cause, Status status) implements BillEvent {
-@Override public void evolve(Hotels state, Moment moment) {  Accountant.work(state, cause.reservation(), moment, Accountant::eraseGuest); }
+    /** A reservation no longer names its guest. */
+    @Message(value = 0x06BD, format = 4)
+    record GuestErased(BillCommand.EraseGuest cause, Status status) implements BillEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            Accountant.work(state, cause.reservation(), moment, Accountant::eraseGuest);
+        }
 
-@Override public Answer answer(Hotels state, Moment moment) { return Answer.done(new HotelDocuments.Attendance(cause.reservation(), status)); }
-}
+        @Override
+        public Answer answer(Hotels state, Moment moment) {
+            return Answer.done(new HotelDocuments.Attendance(cause.reservation(), status));
+        }
+    }
 }

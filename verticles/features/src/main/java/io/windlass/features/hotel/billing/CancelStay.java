@@ -1,25 +1,27 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.features.hotel.state.Aftermath;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.kernel.rule.Moment;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.time.LocalDate;
-import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Reservation.Status;
+import java.util.Optional;
+
 /**
  * Frees the rooms of a reservation, and forgives what its lines allow. The hotel forgives all, also after the guest has
  * cancelled. A repetition retries refused refunds.
  */
 @Message(value = 0x0624, format = 4)
-public record CancelStay(Reservation.Id reservation, String user, boolean isByHotel, String reason, boolean isDryRun) implements BillCommand {
+public record CancelStay(Reservation.Id reservation, String user, boolean isByHotel, String reason, boolean isDryRun)
+        implements BillCommand {
     @Override
     public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
         boolean isCancelled = now.status() == Status.CANCELLED;
@@ -41,7 +43,11 @@ public record CancelStay(Reservation.Id reservation, String user, boolean isByHo
         }
         return Outcome.answered(new Answer.Accepted(
                 isCancelled && bill.has(Tender::isAsked) ? Answer.Success.PENDING : Answer.Success.DONE,
-                new HotelDocuments.Cancellation(reservation, now.status(), state.money(reservation).format(bill.refund(credit)),
-                        Optional.of(bill.refundStatus()).filter(status -> isCancelled && status != Aftermath.RefundStatus.SUCCEEDED))));
+                new HotelDocuments.Cancellation(
+                        reservation,
+                        now.status(),
+                        state.money(reservation).format(bill.refund(credit)),
+                        Optional.of(bill.refundStatus())
+                                .filter(status -> isCancelled && status != Aftermath.RefundStatus.SUCCEEDED))));
     }
 }

@@ -1,19 +1,20 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.record.DecidedIds;
-import io.windlass.kernel.rule.CommandId;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.features.hotel.state.HotelRejection;
-import io.windlass.kernel.record.OnceCommand;
-import java.util.Optional;
-import io.windlass.kernel.rule.Outcome;
-import io.windlass.features.hotel.state.UnpaidRooms;
-import io.windlass.kernel.rule.AddsRows;
-import io.windlass.kernel.answer.Rejection;
-import io.windlass.kernel.record.Message;
 import io.windlass.features.hotel.rules.MakeDraft;
 import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.UnpaidRooms;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.record.DecidedIds;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.OnceCommand;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
 /**
  * Makes a draft that belongs to an end user.
  *
@@ -33,7 +34,8 @@ public record DraftForUser(CommandId id, String user, MakeDraft draft) implement
 
     @Override
     public Outcome<Hotels> decideFirst(Hotels state, Moment moment) {
-        int held = UnpaidRooms.of(state, new UnpaidRooms.Id(new Hotel.Id(tenant(), draft.stay().hotelId()), user));
+        int held = UnpaidRooms.of(
+                state, new UnpaidRooms.Id(new Hotel.Id(tenant(), draft.stay().hotelId()), user));
         return held + draft.stay().rooms() > UnpaidRooms.MAX
                 ? Outcome.refused(HotelRejection.TOO_MANY_UNPAID_ROOMS)
                 : draft.decide(state, moment, Optional.of(id), taxed -> new BillEvent.DraftedForUser(user, taxed));

@@ -1,20 +1,21 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.table.Key;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.record.RecordEvent;
-import io.windlass.features.hotel.rules.SettleReservation;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.features.hotel.state.HotelRejection;
-import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
 import io.windlass.features.hotel.rules.ReservationSettled;
+import io.windlass.features.hotel.rules.SettleReservation;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Tender;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.EndingEvent;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
 /** {@link MoneyNews} have arrived, and answer the request that waits for them. */
 public sealed interface MoneyHeard extends RecordEvent<Hotels>, EndingEvent<Hotels> {
     @Override
@@ -52,13 +53,19 @@ public sealed interface MoneyHeard extends RecordEvent<Hotels>, EndingEvent<Hote
         public void evolve(Hotels state, Moment moment) {
             state.channels().receive(cause.arrival());
             Tender tender = cause.tender(state).orElseThrow();
-            Accountant.work(state, cause.reservation(), moment, books -> books.hear(tender, cause.outcome().refusal()));
+            Accountant.work(
+                    state,
+                    cause.reservation(),
+                    moment,
+                    books -> books.hear(tender, cause.outcome().refusal()));
         }
 
         @Override
         public Answer refusal(Hotels state, Reservation now, Movement payment, Moment moment) {
             SettleReservation outcome = new SettleReservation(cause.arrival(), cause.outcome());
-            return new ReservationSettled(outcome, false, payment.amount(), now.money().attempts()).answer(state, moment);
+            return new ReservationSettled(
+                            outcome, false, payment.amount(), now.money().attempts())
+                    .answer(state, moment);
         }
     }
 
@@ -68,7 +75,12 @@ public sealed interface MoneyHeard extends RecordEvent<Hotels>, EndingEvent<Hote
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.channels().receive(cause.arrival());
-            cause.tender(state).ifPresent(tender -> Accountant.work(state, cause.reservation(), moment, books -> books.hear(tender, cause.outcome(), cause.standing())));
+            cause.tender(state)
+                    .ifPresent(tender -> Accountant.work(
+                            state,
+                            cause.reservation(),
+                            moment,
+                            books -> books.hear(tender, cause.outcome(), cause.standing())));
         }
 
         @Override

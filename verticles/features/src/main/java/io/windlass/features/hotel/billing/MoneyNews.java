@@ -1,20 +1,21 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.payment.state.PaymentOutcome;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.features.wallet.orders.TransferOutcome;
-import io.windlass.kernel.record.RecordCommand;
 import io.windlass.features.hotel.rules.SettleReservation;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.kernel.channel.Arrival;
-import io.windlass.features.hotel.state.Tender;
-import java.util.Optional;
-import io.windlass.kernel.rule.Outcome;
-import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Tender;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.wallet.orders.TransferOutcome;
+import io.windlass.kernel.channel.Arrival;
+import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.Optional;
+
 /** A message of the wallet or of payments about a {@link Tender}. */
 public sealed interface MoneyNews extends RecordCommand<Hotels>, ChannelCommand<Hotels> {
     int OF_WALLET = 0x0639;
@@ -63,7 +64,8 @@ public sealed interface MoneyNews extends RecordCommand<Hotels>, ChannelCommand<
         /** An account that replaces the card waits for its own transfer. */
         @Override
         public Outcome<Hotels> decideNext(Hotels state, Moment moment) {
-            boolean isReplaced = standing.phase() != PaymentOutcome.Phase.PAID && state.bills.find(reservation()).flatMap(Bill::successor).isPresent();
+            boolean isReplaced = standing.phase() != PaymentOutcome.Phase.PAID
+                    && state.bills.find(reservation()).flatMap(Bill::successor).isPresent();
             return Outcome.logged(new MoneyHeard.CardHeard(this, request(state).filter(any -> !isReplaced)));
         }
     }

@@ -1,30 +1,36 @@
 package io.windlass.features.hotel.billing;
 
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.table.Key;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.payment.provider.PaymentSettings;
-import io.windlass.kernel.record.Message;
-import io.windlass.features.hotel.state.Reservation;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Event;
-import io.windlass.features.hotel.state.Movement;
-import io.windlass.kernel.rule.LastingCommand;
-import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.rules.Movements;
-import io.windlass.features.hotel.state.HotelRejection;
-import java.util.Optional;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.LastingCommand;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.Key;
+import java.util.Optional;
+
 /**
  * Pays what a stay lacks. Any further request gets the outcome of the first.
  *
  * @param payer an account, or an empty id and the partition of payments; the partition is 0 for the hotel's own
  */
 @Message(value = 0x061E, format = 4)
-public record PayBill(Reservation.Id reservation, String user, TransferOrder.Party payer, String returnUrl, PaymentSettings.Ticket ticket)
+public record PayBill(
+        Reservation.Id reservation,
+        String user,
+        TransferOrder.Party payer,
+        String returnUrl,
+        PaymentSettings.Ticket ticket)
         implements BillCommand, LastingCommand<Hotels> {
     /** The ticket of a payment from an account. */
     public static final PaymentSettings.Ticket NO_TICKET = new PaymentSettings.Ticket("", "", false);
@@ -46,12 +52,16 @@ public record PayBill(Reservation.Id reservation, String user, TransferOrder.Par
 
     @Override
     public Outcome<Hotels> decideOn(Hotels state, Reservation now, Bill bill, Moment moment) {
-        boolean isFree = bill.isConfirmed() && bill.tenders().isEmpty() && bill.due() == 0 && bill.annulment().isEmpty();
+        boolean isFree = bill.isConfirmed()
+                && bill.tenders().isEmpty()
+                && bill.due() == 0
+                && bill.annulment().isEmpty();
         if (bill.isPaying() || isFree) {
             return new Outcome.Recalled<>(now.money().paid());
         }
         boolean hasPage = bill.has(one -> one.isOpen() && !one.isOfChange() && !one.isDebiting());
-        Optional<Answer> known = outcome(state, now, bill, moment).filter(any -> isByCard() || !hasPage || bill.due() == 0);
+        Optional<Answer> known =
+                outcome(state, now, bill, moment).filter(any -> isByCard() || !hasPage || bill.due() == 0);
         if (known.isPresent()) {
             return Outcome.answered(repeated(known.get()));
         }
@@ -80,9 +90,15 @@ public record PayBill(Reservation.Id reservation, String user, TransferOrder.Par
         }
         Reservation.Online online = now.money().online();
         return bill.find(one -> one.isOpen() && !one.isOfChange())
-                .map(card -> new Answer.Accepted(Answer.Success.PENDING,
-                        HotelDocuments.online(now.id(), Status.PENDING, state.money(now.id()).format(bill.total()), online.attempt(),
-                                card.isDebiting() ? "" : state.page(online), moment.position(now.money().paid()))));
+                .map(card -> new Answer.Accepted(
+                        Answer.Success.PENDING,
+                        HotelDocuments.online(
+                                now.id(),
+                                Status.PENDING,
+                                state.money(now.id()).format(bill.total()),
+                                online.attempt(),
+                                card.isDebiting() ? "" : state.page(online),
+                                moment.position(now.money().paid()))));
     }
 
     static Reservation.Online page(int attempt, PaymentSettings.Ticket ticket) {
@@ -92,7 +108,9 @@ public record PayBill(Reservation.Id reservation, String user, TransferOrder.Par
     /** Only the request that has paid gets 201. */
     @Override
     public Answer repeated(Answer first) {
-        return first instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.CREATED ? Answer.done(accepted.document()) : first;
+        return first instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.CREATED
+                ? Answer.done(accepted.document())
+                : first;
     }
 
     @Override

@@ -1,26 +1,29 @@
 package io.windlass.features.hotel.billing;
 
-import java.util.Comparator;
-import io.windlass.kernel.channel.Channels;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.payment.provider.PaymentSettings;
-import io.windlass.features.hotel.state.Reservation;
-import java.util.function.Predicate;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.features.payment.orders.PaymentOrder;
-import java.util.List;
-import io.windlass.features.wallet.orders.Labels;
 import io.windlass.features.hotel.rules.SettleReservation;
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotel;
-import java.util.ArrayList;
+import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
+import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.Tender;
+import io.windlass.features.payment.orders.PaymentOrder;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.orders.Labels;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.Collections;
-import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Hotels;
-import io.windlass.features.hotel.state.Movement.State;
-/** Keeps the payments and refunds of a bill, and sends their orders to the wallet and to payments. Used by one event. */
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the payments and refunds of a bill, and sends their orders to the wallet and to payments. Used by one event.
+ */
 final class Till {
     private final Channels channels;
     private final Moment moment;
@@ -70,10 +73,20 @@ final class Till {
         }
         Stay.Guest guest = stay.guest();
         String name = hotel.profile().name();
-        new PaymentOrder(back(payment), card(payment),
-                new PaymentOrder.Payer(user.isEmpty() ? guest.email().orElse(guest.name()) : user, returnUrl),
-                new PaymentOrder.Payee(hotel.id().account(), name), payment.amount(), hotel.money(), ticket)
-                .checkOut(channels, moment, payment.party().partition(), name + ", " + dates(stay), guest.email().orElse(""));
+        new PaymentOrder(
+                        back(payment),
+                        card(payment),
+                        new PaymentOrder.Payer(user.isEmpty() ? guest.email().orElse(guest.name()) : user, returnUrl),
+                        new PaymentOrder.Payee(hotel.id().account(), name),
+                        payment.amount(),
+                        hotel.money(),
+                        ticket)
+                .checkOut(
+                        channels,
+                        moment,
+                        payment.party().partition(),
+                        name + ", " + dates(stay),
+                        guest.email().orElse(""));
     }
 
     /** Drops the failed payments. Their buyer goes too, since a later erasure would not find it. */
@@ -125,14 +138,21 @@ final class Till {
 
     /** Orders the refunds that are due, one at a time for each payment, and none during its dispute. */
     void refund(Movement.Kind kind, Stay stay) {
-        for (Tender one : tenders(each -> each.isDue() && !each.isAsked() && each.payment().state() != State.DISPUTED)) {
-            List<Movement> refused = refunds.stream().filter(each -> each.payment() == one.number() && each.isStuck()).toList();
+        for (Tender one : tenders(
+                each -> each.isDue() && !each.isAsked() && each.payment().state() != State.DISPUTED)) {
+            List<Movement> refused = refunds.stream()
+                    .filter(each -> each.payment() == one.number() && each.isStuck())
+                    .toList();
             refunds.removeAll(refused);
             if (one.payment().isByCard()) {
-                settle(one, one.granted());
+                settle(one, one.standing().gone() + one.owed());
             } else {
-                int attempts = 1 + refused.stream().mapToInt(each -> each.progress().attempts()).sum();
-                Movement refund = note(one, kind, new Movement.Progress(State.ORDERED, attempts, id.movement(next), one.owed(), 0));
+                int attempts = 1
+                        + refused.stream()
+                                .mapToInt(each -> each.progress().attempts())
+                                .sum();
+                Movement refund = note(
+                        one, kind, new Movement.Progress(State.ORDERED, attempts, id.movement(next), one.owed(), 0));
                 transfer(refund, hotel.account(), one.payee(), "refund: " + dates(stay));
             }
             put(one.asked(true));
@@ -149,7 +169,10 @@ final class Till {
             }
         }
         if (refunds.size() >= Bill.TENDERS_MAX) {
-            refunds.stream().filter(one -> one.state() != State.ORDERED).findFirst().ifPresent(refunds::remove);
+            refunds.stream()
+                    .filter(one -> one.state() != State.ORDERED)
+                    .findFirst()
+                    .ifPresent(refunds::remove);
         }
         Movement refund = of.payment().refund(next, kind, of.payee(), progress);
         refunds.add(refund);
@@ -158,8 +181,14 @@ final class Till {
 
     /** Takes the wallet's answer to the refund of a payment, and returns the number of the attempt. */
     int refunded(Tender of, boolean isMade) {
-        Movement refund = refunds.stream().filter(one -> one.payment() == of.number() && one.state() == State.ORDERED).findFirst().orElseThrow();
-        note(of, refund.kind(), refund.with(isMade ? State.SUCCEEDED : State.OPEN).progress());
+        Movement refund = refunds.stream()
+                .filter(one -> one.payment() == of.number() && one.state() == State.ORDERED)
+                .findFirst()
+                .orElseThrow();
+        note(
+                of,
+                refund.kind(),
+                refund.with(isMade ? State.SUCCEEDED : State.OPEN).progress());
         put(of.told(of.standing().plusReturned(isMade ? refund.amount() : 0), true));
         return refund.progress().attempts();
     }
@@ -171,8 +200,15 @@ final class Till {
     }
 
     private void transfer(Movement movement, TransferOrder.Party from, TransferOrder.Party to, String description) {
-        new TransferOrder(MoneyNews.OF_WALLET, SettleReservation.subject(id, movement.payment()), movement.progress().reference(),
-                id.tenant(), from, to, movement.amount(), hotel.money().currency())
+        new TransferOrder(
+                        MoneyNews.OF_WALLET,
+                        SettleReservation.subject(id, movement.payment()),
+                        movement.progress().reference(),
+                        id.tenant(),
+                        from,
+                        to,
+                        movement.amount(),
+                        hotel.money().currency())
                 .send(channels, moment, description, Labels.of("reservation_id", id.reservationId()));
     }
 

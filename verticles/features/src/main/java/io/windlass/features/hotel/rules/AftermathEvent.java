@@ -6,7 +6,6 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** Events of refunds that are late or fail, and of disputed charges. */
@@ -20,9 +19,10 @@ sealed interface AftermathEvent extends HotelEvent {
             state.channels().receive(cause.arrival());
             PaymentOutcome outcome = cause.outcome();
             Reservation.Id id = SettleReservation.id(outcome.key());
-if (state.bills.contains(id)) {
-// The bill has asked for a statement, which follows.
-return; }
+            if (state.bills.contains(id)) {
+                // The bill has asked for a statement, which follows.
+                return;
+            }
             boolean isOfMovement = SettleReservation.movement(outcome.key()).isPresent()
                     || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
             if (isOfMovement) {

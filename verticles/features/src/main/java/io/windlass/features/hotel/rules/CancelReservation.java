@@ -1,7 +1,7 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -44,8 +44,10 @@ public record CancelReservation(Reservation.Id id, String reason, boolean isDryR
 
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
-        if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
-Optional<Reservation> found = state.reservations.find(id);
+        if (state.bills.contains(id)) {
+            return Outcome.answered(Bill.CHANGING_FORMAT);
+        }
+        Optional<Reservation> found = state.reservations.find(id);
         if (found.isEmpty()) {
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }

@@ -243,8 +243,8 @@ final class Cashier {
     }
 
     private void refund(Movement payment, long amount, Kind kind) {
-        Movement refund = payment.refund(movements.size(), kind, payment.party(),
-                new Progress(State.ORDERED, 0, "", amount, 0));
+        Movement refund =
+                payment.refund(movements.size(), kind, payment.party(), new Progress(State.ORDERED, 0, "", amount, 0));
         movements.add(refund);
         order(refund, payment.party());
     }

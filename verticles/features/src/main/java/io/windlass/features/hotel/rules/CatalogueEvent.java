@@ -7,7 +7,6 @@ import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Tax;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 

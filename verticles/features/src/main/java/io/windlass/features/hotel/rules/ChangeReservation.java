@@ -1,10 +1,9 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.features.hotel.state.BillView;
-import java.time.LocalDate;
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.BillView;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
@@ -13,7 +12,6 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Tax;
-import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
@@ -30,6 +28,7 @@ import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /**
@@ -77,8 +76,10 @@ public record ChangeReservation(
     /** The first event of a change with a payment is outdated once the payment has an answer. */
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
-        if (state.bills.contains(reservation())) { return Outcome.answered(Bill.CHANGING_FORMAT); }
-Folio folio = state.folio(reservation());
+        if (state.bills.contains(reservation())) {
+            return Outcome.answered(Bill.CHANGING_FORMAT);
+        }
+        Folio folio = state.folio(reservation());
         Reservation.Online page = folio.pending().map(Folio.PendingChange::page).orElse(Reservation.Online.NONE);
         return payment(folio)
                 .filter(one -> one.state() != Movement.State.ORDERED)
@@ -94,7 +95,9 @@ Folio folio = state.folio(reservation());
             return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
-        if (tags.isPresent() && !Preconditions.hold(tags.get(), Booking.of(now, state)) && !Preconditions.hold(tags.get(), Booking.unbilled(now, state, BillView.NONE))) {
+        if (tags.isPresent()
+                && !Preconditions.hold(tags.get(), Booking.of(now, state))
+                && !Preconditions.hold(tags.get(), Booking.unbilled(now, state, BillView.NONE))) {
             return Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);
         }
         Rebooking rebooking = new Rebooking(state, now, asked.wish(), LocalDate.EPOCH);
@@ -114,11 +117,18 @@ Folio folio = state.folio(reservation());
         if (moved <= 0) {
             return Outcome.logged(new StayEvent.ReservationChanged(this, target, total, difference));
         }
-        return Outcome.logged(new StayEvent.ChangePaying(this, target, order(Movements.of(state, now).size(), moved, total, moment))); }
+        return Outcome.logged(new StayEvent.ChangePaying(
+                this, target, order(Movements.of(state, now).size(), moved, total, moment)));
+    }
 
-/** The payment of {@code amount} for this change, which leads to {@code total}. */
-public Movement order(int number, long amount, long total, Moment moment) {
-return Movement.payment(number, payer(moment), amount, new Movement.Cause(fingerprint(), total), reservation().movement(number));
+    /** The payment of {@code amount} for this change, which leads to {@code total}. */
+    public Movement order(int number, long amount, long total, Moment moment) {
+        return Movement.payment(
+                number,
+                payer(moment),
+                amount,
+                new Movement.Cause(fingerprint(), total),
+                reservation().movement(number));
     }
 
     /** The reason why the guest cannot pay {@code amount}, or get it back if it is negative. */
@@ -135,12 +145,13 @@ return Movement.payment(number, payer(moment), amount, new Movement.Cause(finger
                     ? Optional.of(Answer.rejected(HotelRejection.CHARGE_DISPUTED))
                     : Optional.empty();
         }
-        return unpayable(state, amount, moment); }
+        return unpayable(state, amount, moment);
+    }
 
-/** The reason why the payment of {@code amount} cannot be ordered. */
-public Optional<Answer> unpayable(Hotels state, long amount, Moment moment) {
-Reservation.Id id = reservation();
-if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
+    /** The reason why the payment of {@code amount} cannot be ordered. */
+    public Optional<Answer> unpayable(Hotels state, long amount, Moment moment) {
+        Reservation.Id id = reservation();
+        if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
             String detail =
                     "the change costs " + state.money(id).format(amount) + " more: send account_id or return_url";
             return Optional.of(new Malformed(FieldType.INVALID_FIELD, "account_id", detail));

@@ -1,11 +1,10 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.features.hotel.state.UnpaidRooms;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.hotel.state.UnpaidRooms;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** A draft expired, or an expired draft was removed. */
@@ -17,9 +16,9 @@ record DraftEnded(EndDraft cause) implements HotelEvent {
         if (now.status() == Status.EXPIRED) {
             state.reservations.remove(cause.id());
             state.folios.removeIfPresent(cause.id());
-state.bills.removeIfPresent(cause.id());
-} else {
-state.bills.find(cause.id()).ifPresent(bill -> UnpaidRooms.count(state, now, bill.user(), -1));
+            state.bills.removeIfPresent(cause.id());
+        } else {
+            state.bills.find(cause.id()).ifPresent(bill -> UnpaidRooms.count(state, now, bill.user(), -1));
             state.put(now.with(Status.EXPIRED, now.money()), moment);
         }
     }

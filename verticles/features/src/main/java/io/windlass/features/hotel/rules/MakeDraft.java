@@ -1,7 +1,5 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.kernel.rule.Event;
-import java.util.function.Function;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
@@ -16,10 +14,12 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Holds rooms and locks their price until the guest pays. */
 @Message(value = 0x0605, format = 2)
@@ -37,10 +37,15 @@ public record MakeDraft(
 
     /** Decides a draft that has a new idempotency key, or none. */
     public Outcome<Hotels> decide(Hotels state, Moment moment, Optional<CommandId> key) {
-return decide(state, moment, key, taxed -> taxed.taxes().isEmpty() ? taxed.drafted() : taxed); }
+        return decide(state, moment, key, taxed -> taxed.taxes().isEmpty() ? taxed.drafted() : taxed);
+    }
 
-/** Decides a draft, and logs the event that {@code event} makes of it. */
-public Outcome<Hotels> decide(Hotels state, Moment moment, Optional<CommandId> key, Function<StayEvent.DraftedWithTaxes, Event<Hotels>> event) {
+    /** Decides a draft, and logs the event that {@code event} makes of it. */
+    public Outcome<Hotels> decide(
+            Hotels state,
+            Moment moment,
+            Optional<CommandId> key,
+            Function<StayEvent.DraftedWithTaxes, Event<Hotels>> event) {
         Optional<Hotel> hotel = state.hotel(new Hotel.Id(tenant, stay.hotelId()));
         if (hotel.isEmpty()) {
             return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);

@@ -11,7 +11,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
@@ -39,7 +38,8 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
     }
 
     /** The message that brought the report. */
-    @Override ChannelCommand<Hotels> cause();
+    @Override
+    ChannelCommand<Hotels> cause();
 
     /** The result. */
     Verdict verdict();

@@ -1,19 +1,19 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.kernel.answer.Answer;
-import java.util.Optional;
-import io.windlass.features.payment.orders.PaymentOrder;
-import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Movement.Kind;
 import io.windlass.features.hotel.state.Movement.Progress;
 import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds the movements that decisions and events share. */
 public final class Movements {
@@ -33,9 +33,13 @@ public final class Movements {
         String reference = isRefused && !now.isOnline()
                 ? now.id().reservationId()
                 : now.id().transaction(attempt);
-        Movement paid = Movement.payment(0, now.account(), total, Movement.Cause.NONE, reference).with(State.SUCCEEDED);
-Progress refused = new Progress(now.isOnline() ? State.FAILED : State.OPEN, 1, now.transactionId(), money.refund(), 0);
-return isRefused ? List.of(paid, paid.refund(1, Kind.CANCELLATION_REFUND, now.account(), refused)) : List.of(paid);
+        Movement paid = Movement.payment(0, now.account(), total, Movement.Cause.NONE, reference)
+                .with(State.SUCCEEDED);
+        Progress refused =
+                new Progress(now.isOnline() ? State.FAILED : State.OPEN, 1, now.transactionId(), money.refund(), 0);
+        return isRefused
+                ? List.of(paid, paid.refund(1, Kind.CANCELLATION_REFUND, now.account(), refused))
+                : List.of(paid);
     }
 
     /** Replaces the partition 0, which stands for the hotel's own. */
@@ -43,8 +47,14 @@ return isRefused ? List.of(paid, paid.refund(1, Kind.CANCELLATION_REFUND, now.ac
         return party.partition() == 0 ? new TransferOrder.Party(party.accountId(), moment.partition()) : party;
     }
 
-/** The reason why no payment can be ordered from an account, or from a card if its id is empty. */
-public static Optional<Answer> refusal(Hotels state, Reservation.Id id, TransferOrder.Party payer) {
-if (payer.accountId().equals(id.hotelId().account())) { return Optional.of(HotelDocuments.ownAccount()); }
-return (payer.accountId().isEmpty() ? PaymentOrder.refusal(state.channels(), payer.partition()) : TransferOrder.refusal(state.channels(), payer.partition())).map(Answer.class::cast); }
+    /** The reason why no payment can be ordered from an account, or from a card if its id is empty. */
+    public static Optional<Answer> refusal(Hotels state, Reservation.Id id, TransferOrder.Party payer) {
+        if (payer.accountId().equals(id.hotelId().account())) {
+            return Optional.of(HotelDocuments.ownAccount());
+        }
+        return (payer.accountId().isEmpty()
+                        ? PaymentOrder.refusal(state.channels(), payer.partition())
+                        : TransferOrder.refusal(state.channels(), payer.partition()))
+                .map(Answer.class::cast);
+    }
 }

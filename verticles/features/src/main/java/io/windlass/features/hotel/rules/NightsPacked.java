@@ -1,9 +1,8 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.kernel.rule.Event;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;

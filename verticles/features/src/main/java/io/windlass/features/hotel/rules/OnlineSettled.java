@@ -14,7 +14,6 @@ import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
@@ -31,9 +30,10 @@ record OnlineSettled(SettleOnline cause, long total, Online online) implements H
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.channels().receive(cause.arrival());
-if (state.bills.contains(cause.id())) {
-// The bill has asked for a statement, which follows.
-return; }
+        if (state.bills.contains(cause.id())) {
+            // The bill has asked for a statement, which follows.
+            return;
+        }
         Reservation now = state.reservations.find(cause.id()).orElseThrow();
         PaymentOutcome outcome = cause.outcome();
         if (now.status() == Status.PENDING) {

@@ -9,7 +9,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;

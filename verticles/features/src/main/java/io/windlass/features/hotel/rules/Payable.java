@@ -17,8 +17,10 @@ final class Payable {
 
     /** The outcome if the reservation is paid, being paid or not payable; otherwise empty. */
     static Optional<Outcome<Hotels>> outcome(Hotels state, Reservation.Id id, Moment moment) {
-        if (state.bills.contains(id)) { return Optional.of(Outcome.answered(Bill.CHANGING_FORMAT)); }
-Optional<Reservation> found = state.reservations.find(id);
+        if (state.bills.contains(id)) {
+            return Optional.of(Outcome.answered(Bill.CHANGING_FORMAT));
+        }
+        Optional<Reservation> found = state.reservations.find(id);
         if (found.isEmpty()) {
             return refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
@@ -36,9 +38,7 @@ Optional<Reservation> found = state.reservations.find(id);
         if (now.status() == Status.CANCELLED) {
             return refused(HotelRejection.ALREADY_CANCELLED);
         }
-        return now.hasExpired(moment.timeNanos())
-                ? refused(HotelRejection.DRAFT_EXPIRED)
-                : Optional.empty();
+        return now.hasExpired(moment.timeNanos()) ? refused(HotelRejection.DRAFT_EXPIRED) : Optional.empty();
     }
 
     private static Optional<Outcome<Hotels>> refused(HotelRejection why) {

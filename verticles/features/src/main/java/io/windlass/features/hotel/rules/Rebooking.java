@@ -1,11 +1,11 @@
 package io.windlass.features.hotel.rules;
 
-import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Movement;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.Offer;
 import io.windlass.features.hotel.state.Reservation;
@@ -27,7 +27,7 @@ public final class Rebooking {
     private final Reservation now;
     private final Hotel hotel;
     private final Bill bill;
-private final LocalDate firstOpen;
+    private final LocalDate firstOpen;
     private final Stay stay;
     private final Optional<RoomType> type;
 
@@ -49,11 +49,11 @@ private final LocalDate firstOpen;
             Optional<Stay.Guest> guest) {}
 
     /** A change that leaves the nights before {@code firstOpen} alone. */
-public Rebooking(Hotels state, Reservation now, Wish wish, LocalDate firstOpen) {
+    public Rebooking(Hotels state, Reservation now, Wish wish, LocalDate firstOpen) {
         Stay old = now.stay();
         this.state = state;
         this.bill = state.bill(now);
-this.now = bill.asPaid(now);
+        this.now = bill.asPaid(now);
         this.hotel = state.hotels.find(now.id().hotelId()).orElseThrow();
         this.firstOpen = firstOpen;
         this.stay = new Stay(
@@ -87,7 +87,10 @@ this.now = bill.asPaid(now);
 
     private Optional<Answer> ofStatus(long nowNanos) {
         return switch (now.status()) {
-            case PAID, CHECKED_IN -> refusedIf(bill.has(one -> one.payment().state() == Movement.State.ORDERED), HotelRejection.PAYMENT_PENDING);
+            case PAID, CHECKED_IN ->
+                refusedIf(
+                        bill.has(one -> one.payment().state() == Movement.State.ORDERED),
+                        HotelRejection.PAYMENT_PENDING);
             case DRAFT -> refusedIf(now.heldUntilNanos() <= nowNanos, HotelRejection.DRAFT_EXPIRED);
             case EXPIRED -> refusedIf(true, HotelRejection.DRAFT_EXPIRED);
             case PENDING -> refusedIf(true, HotelRejection.PAYMENT_PENDING);
@@ -127,7 +130,7 @@ this.now = bill.asPaid(now);
 
     private boolean needsMore(Offer night) {
         Night.Id id = night.night().id();
-return !id.date().isBefore(firstOpen) && Folio.Target.of(now).rooms(id) < stay.rooms();
+        return !id.date().isBefore(firstOpen) && Folio.Target.of(now).rooms(id) < stay.rooms();
     }
 
     private Selling selling() {
@@ -140,7 +143,8 @@ return !id.date().isBefore(firstOpen) && Folio.Target.of(now).rooms(id) < stay.r
         Night night = offer.night();
         Stay old = now.stay();
         boolean isOtherType = !stay.roomType().equals(old.roomType());
-        boolean isOtherArrival = (isOtherType && !old.checkIn().isBefore(firstOpen)) || !stay.checkIn().equals(old.checkIn());
+        boolean isOtherArrival = (isOtherType && !old.checkIn().isBefore(firstOpen))
+                || !stay.checkIn().equals(old.checkIn());
         boolean isOtherDeparture = isOtherType || !stay.checkOut().equals(old.checkOut());
         int own = bill.held(night.id());
         Night.Terms terms = night.terms();

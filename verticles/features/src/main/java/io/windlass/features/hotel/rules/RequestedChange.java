@@ -27,7 +27,7 @@ public record RequestedChange(
                 value = "The URL that the guest returns to after paying by card.",
                 example = "https://hotel.example/thanks",
                 max = PaymentSettings.URL_CHARS_MAX,
-                pattern = PaymentSettings.URL_PATTERN)
+                pattern = PaymentSettings.RETURN_PATTERN)
         Optional<String> returnUrl,
 
         @Property(value = "The total that the guest has agreed to.", example = "450.00", type = AmountType.class)

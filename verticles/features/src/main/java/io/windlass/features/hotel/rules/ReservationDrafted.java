@@ -61,7 +61,8 @@ public record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<
                 HotelDocuments.draft(id, taxes, draft.stay().rooms(), nights, end(moment), state.money(id), moment));
     }
 
-    @Override public Command<Hotels> cause() {
+    @Override
+    public Command<Hotels> cause() {
         return key.<Command<Hotels>>map(id -> new MakeDraftOnce(id, draft)).orElse(draft);
     }
 

@@ -10,7 +10,6 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /**

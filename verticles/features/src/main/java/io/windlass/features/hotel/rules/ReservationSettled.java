@@ -10,7 +10,6 @@ import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;

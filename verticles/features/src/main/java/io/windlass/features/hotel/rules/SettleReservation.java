@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** Receives the wallet's outcome of a payment or a refund. */
 @Message(value = SettleReservation.NUMBER, format = 2)
-public record SettleReservation(Arrival arrival, TransferOutcome outcome) implements HotelCommand, ChannelCommand<Hotels> {
+public record SettleReservation(Arrival arrival, TransferOutcome outcome)
+        implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060A;
 
     @Override

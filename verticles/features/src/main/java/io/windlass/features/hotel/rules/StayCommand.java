@@ -27,8 +27,10 @@ public sealed interface StayCommand extends HotelCommand {
     record NoteAttendance(Reservation.Id id, Reservation.Status status) implements StayCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
-Optional<Reservation> found = state.reservations.find(id);
+            if (state.bills.contains(id)) {
+                return Outcome.answered(Bill.CHANGING_FORMAT);
+            }
+            Optional<Reservation> found = state.reservations.find(id);
             if (found.isEmpty()) {
                 return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
             }
@@ -90,8 +92,10 @@ Optional<Reservation> found = state.reservations.find(id);
     record RepeatRefunds(Reservation.Id id, Optional<TransferOrder.Party> account) implements StayCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            if (state.bills.contains(id)) { return Outcome.answered(Bill.CHANGING_FORMAT); }
-Optional<Reservation> found = state.reservations.find(id);
+            if (state.bills.contains(id)) {
+                return Outcome.answered(Bill.CHANGING_FORMAT);
+            }
+            Optional<Reservation> found = state.reservations.find(id);
             if (found.isEmpty()) {
                 return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
             }

@@ -2,7 +2,6 @@ package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** A webhook was delivered, or is retried. */

@@ -18,11 +18,18 @@ public final class Agenda {
     private final PartialIndex<Reservation> refused;
 
     private final GroupIndex<Bill> billsByTime;
-private final PartialIndex<Bill> stuckBills;
+    private final PartialIndex<Bill> stuckBills;
 
-Agenda(Records<Reservation.Id, Reservation> reservations, Records<Reservation.Id, Folio> folios, Records<Reservation.Id, Bill> bills) {
-this.billsByTime = scheduled(bills, Bill::dueNanos);
-this.stuckBills = new PartialIndex<>(bills, one -> one.schedule().isStuck(), one -> one.id().tenant(), one -> one.id().reservationId());
+    Agenda(
+            Records<Reservation.Id, Reservation> reservations,
+            Records<Reservation.Id, Folio> folios,
+            Records<Reservation.Id, Bill> bills) {
+        this.billsByTime = scheduled(bills, Bill::dueNanos);
+        this.stuckBills = new PartialIndex<>(
+                bills,
+                one -> one.schedule().isStuck(),
+                one -> one.id().tenant(),
+                one -> one.id().reservationId());
         this.byRelease = scheduled(reservations, Reservation::releaseNanos);
         this.foliosByRelease = scheduled(folios, one -> one.schedule().releaseNanos());
         this.foliosByRetry = scheduled(folios, one -> one.schedule().retryNanos());
@@ -39,9 +46,11 @@ this.stuckBills = new PartialIndex<>(bills, one -> one.schedule().isStuck(), one
     }
 
     /** The bills with a release or a retry that is due. */
-public Stream<Reservation.Id> bills(Deadlines deadlines, int limit) { return billsByTime.due(0, deadlines, limit).stream().map(Bill::id); }
+    public Stream<Reservation.Id> bills(Deadlines deadlines, int limit) {
+        return billsByTime.due(0, deadlines, limit).stream().map(Bill::id);
+    }
 
-/** The reservations whose card money is due for release. */
+    /** The reservations whose card money is due for release. */
     public Stream<Reservation.Id> releases(Deadlines deadlines, int limit) {
         return Stream.concat(
                         byRelease.due(0, deadlines, limit).stream().map(Reservation::id),
@@ -56,7 +65,8 @@ public Stream<Reservation.Id> bills(Deadlines deadlines, int limit) { return bil
 
     /** The first reservations of a tenant after {@code cursor} that have a refused refund, by id. */
     public Stream<Reservation.Id> stuck(int tenant, Optional<String> cursor, int count) {
-        return Stream.of(refused, stuckFolios, stuckBills).flatMap(index -> index.names(tenant, cursor, count))
+        return Stream.of(refused, stuckFolios, stuckBills)
+                .flatMap(index -> index.names(tenant, cursor, count))
                 .distinct()
                 .sorted()
                 .limit(count)

@@ -1,17 +1,18 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.kernel.record.RecordTable;
-import io.windlass.features.wallet.orders.TransferOrder;
-import java.util.function.Predicate;
-import io.windlass.kernel.effect.Retry;
-import java.util.List;
-import java.util.function.ToLongFunction;
-import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.record.Property;
-import java.util.Optional;
 import io.windlass.features.hotel.state.Aftermath.RefundStatus;
 import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
 /**
  * The charges and the money of a reservation. It is stored from the first event of format 4 that changes it; until then
  * {@link FirstBill} derives it. Amounts are minor units.
@@ -25,11 +26,19 @@ import io.windlass.features.hotel.state.Reservation.Status;
  * @param successor the account that pays once the checkout page is closed
  */
 public record Bill(
-        Reservation.Id id, String user, List<Tax> taxes, Charges charges,
+        Reservation.Id id,
+        String user,
+        List<Tax> taxes,
+        Charges charges,
         @Property(max = TENDERS_MAX) List<Tender> tenders,
         @Property(max = TENDERS_MAX) List<Movement> refunds,
-        int movements, boolean isConfirmed, long goodwill,
-        Optional<Proposal> pending, Optional<TransferOrder.Party> successor, Optional<Annulment> annulment, Folio.Schedule schedule) {
+        int movements,
+        boolean isConfirmed,
+        long goodwill,
+        Optional<Proposal> pending,
+        Optional<TransferOrder.Party> successor,
+        Optional<Annulment> annulment,
+        Folio.Schedule schedule) {
     /** The format that has bills. */
     public static final int FORMAT = 4;
 
@@ -39,7 +48,8 @@ public record Bill(
     public static final Unavailable CHANGING_FORMAT = new Unavailable(
             Unavailable.Reason.STARTING, "the reservation moves to the new format: send the same request again");
 
-    static final RecordTable<Reservation.Id, Bill> ROWS = RecordTable.of("reservation-bills", Reservation.Id.class, Bill.class);
+    static final RecordTable<Reservation.Id, Bill> ROWS =
+            RecordTable.of("reservation-bills", Reservation.Id.class, Bill.class);
 
     /** A change that waits for its payment, and the charges after it. */
     public record Proposal(Folio.PendingChange change, Charges charges) {}
@@ -79,12 +89,15 @@ public record Bill(
     /** All refunds that are made or owed, and that of running debits, if {@code more} were forgiven. */
     public long refunded(long more) {
         long debits = sum(one -> one.isDebiting() ? one.payment().amount() : 0);
-        return sum(one -> one.standing().returned() + one.owed()) + Math.max(0, more + debits - unpaid());
+        return sum(Tender::refunded) + Math.max(0, more + debits - unpaid());
     }
 
     /** The refund of a cancellation that forgives {@code credit} in all. */
     public long refund(long credit) {
-        return Math.max(0, refunded(credit - credit()) - annulment.map(Annulment::otherRefunds).orElse(refunded(0)));
+        return Math.max(
+                0,
+                refunded(credit - credit())
+                        - annulment.map(Annulment::otherRefunds).orElse(refunded(0)));
     }
 
     /** The worst state of its refunds. */
@@ -92,18 +105,21 @@ public record Bill(
         if (has(Tender::isStuck)) {
             return has(one -> one.isStuck() && one.payment().isByCard()) ? RefundStatus.FAILED : RefundStatus.OPEN;
         }
-        boolean isPending = refunded(0) > sum(one -> one.standing().returned()) || refunds.stream().anyMatch(one -> one.state() == State.PENDING);
+        boolean isPending = refunded(0) > sum(one -> one.standing().returned())
+                || refunds.stream().anyMatch(one -> one.state() == State.PENDING);
         return isPending ? RefundStatus.PENDING : RefundStatus.SUCCEEDED;
     }
 
     /** Whether a request to pay the balance awaits its answer. */
     public boolean isPaying() {
-        return successor.isPresent() || has(one -> !one.isOfChange() && one.payment().state() == State.ORDERED);
+        return successor.isPresent()
+                || has(one -> !one.isOfChange() && one.payment().state() == State.ORDERED);
     }
 
     /** The rooms that it takes in a night: those of the stay, or of its pending change if they are more. */
     public int held(Night.Id night) {
-        return Math.max(charges.held(night), pending.map(one -> one.charges.held(night)).orElse(0));
+        return Math.max(
+                charges.held(night), pending.map(one -> one.charges.held(night)).orElse(0));
     }
 
     /** The reservation with the status PAID if it is confirmed and only lacks money. */

@@ -1,21 +1,57 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.kernel.record.Property;
-import java.util.Optional;
-import io.windlass.features.wallet.orders.Denomination;
-import java.util.List;
 import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.record.Property;
+import java.util.List;
+import java.util.Optional;
+
 /** The members of a {@link Booking} that its {@link Bill} adds. */
 public record BillView(
-        @Property(value = "Charges less payments plus refunds; negative if the guest is owed money.", example = "0.00", omitted = true) Optional<String> balance,
-        @Property(value = "The part of the total that the policy has kept at changes.", example = "0.00", omitted = true) Optional<String> changeFees,
-        @Property(value = "UNPAID, REQUIRES_ACTION, PROCESSING, PAID, FAILED, DISPUTED or CHARGED_BACK.", example = "PAID", omitted = true) Optional<String> paymentStatus,
-        @Property(value = "test if a card has paid with test money, else live.", example = "live", omitted = true) Optional<String> mode,
-        @Property(value = "The end user who owns it.", example = "ann", omitted = true) Optional<String> user,
-        @Property(value = "guest or hotel.", example = "guest", omitted = true) Optional<String> cancelledBy,
-        @Property(value = "The reason of the cancellation.", example = "ill", omitted = true) Optional<String> reason,
-        @Property(value = "The rooms of each night, with the terms of their sale.", max = Charges.LINES_MAX, omitted = true) Optional<List<SoldNight>> lines) {
-    public static final BillView NONE = new BillView(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        @Property(
+                value = "Charges less payments plus refunds; negative if the guest is owed money.",
+                example = "0.00",
+                omitted = true)
+        Optional<String> balance,
+
+        @Property(
+                value = "The part of the total that the policy has kept at changes.",
+                example = "0.00",
+                omitted = true)
+        Optional<String> changeFees,
+
+        @Property(
+                value = "UNPAID, REQUIRES_ACTION, PROCESSING, PAID, FAILED, DISPUTED or CHARGED_BACK.",
+                example = "PAID",
+                omitted = true)
+        Optional<String> paymentStatus,
+
+        @Property(value = "test if a card has paid with test money, else live.", example = "live", omitted = true)
+        Optional<String> mode,
+
+        @Property(value = "The end user who owns it.", example = "ann", omitted = true)
+        Optional<String> user,
+
+        @Property(value = "guest or hotel.", example = "guest", omitted = true)
+        Optional<String> cancelledBy,
+
+        @Property(value = "The reason of the cancellation.", example = "ill", omitted = true)
+        Optional<String> reason,
+
+        @Property(
+                value = "The rooms of each night, with the terms of their sale.",
+                max = Charges.LINES_MAX,
+                omitted = true)
+        Optional<List<SoldNight>> lines) {
+    public static final BillView NONE = new BillView(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     /** A line of a stay. */
     public record SoldNight(
@@ -34,8 +70,13 @@ public record BillView(
                 bill.annulment().flatMap(one -> text(one.by())),
                 bill.annulment().flatMap(one -> text(one.reason())),
                 Optional.of(bill.charges().lines().stream()
-                        .map(line -> new SoldNight(new HotelDocuments.NightRate(line.date(), money.format(line.rate())), line.roomType(), line.rooms(), line.policy()))
-                        .toList()).filter(any -> hasLines));
+                                .map(line -> new SoldNight(
+                                        new HotelDocuments.NightRate(line.date(), money.format(line.rate())),
+                                        line.roomType(),
+                                        line.rooms(),
+                                        line.policy()))
+                                .toList())
+                        .filter(any -> hasLines));
     }
 
     /** The state of its charges by card; an open dispute goes before a chargeback. */

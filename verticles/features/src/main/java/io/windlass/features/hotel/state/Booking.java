@@ -1,8 +1,5 @@
 package io.windlass.features.hotel.state;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
-import io.windlass.kernel.record.Since;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.hotel.state.HotelDocuments.NightRate;
 import io.windlass.features.hotel.state.Reservation.Status;
@@ -10,8 +7,11 @@ import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A reservation as guests and the front desk read it. */
 public record Booking(
@@ -56,34 +56,50 @@ public record Booking(
 
         @Property(value = "The stay that replaces this one when its difference is paid.", omitted = true)
         Optional<Stay> pendingChange,
-@Since(4) BillView bill)
+
+        @Since(4) BillView bill)
         implements RecordDocument {
     /** More movements, or the lines, might not fit a webhook. */
-private static final int BRIEF_MOVEMENTS = 20;
+    private static final int BRIEF_MOVEMENTS = 20;
 
-public static Booking of(Reservation one, Hotels state) {
-Denomination money = state.money(one.id());
-Bill bill = state.bill(one);
-if (state.bills.contains(one.id())) { return of(one, bill, money, false); }
-boolean isKnown = one.status() != Status.CANCELLED && state.chargeStatus(one.id()) == Aftermath.ChargeStatus.PAID;
-return unbilled(one, state, isKnown ? BillView.of(bill, money, false, true) : BillView.NONE);
-}
+    public static Booking of(Reservation one, Hotels state) {
+        Denomination money = state.money(one.id());
+        Bill bill = state.bill(one);
+        if (state.bills.contains(one.id())) {
+            return of(one, bill, money, false);
+        }
+        boolean isKnown =
+                one.status() != Status.CANCELLED && state.chargeStatus(one.id()) == Aftermath.ChargeStatus.PAID;
+        return unbilled(one, state, isKnown ? BillView.of(bill, money, false, true) : BillView.NONE);
+    }
 
-static Booking of(Reservation one, Bill bill, Denomination money, boolean isBrief) {
-List<Movement.Shown> all = Stream.concat(bill.refunds().stream(), bill.tenders().stream().map(Tender::payment))
- .sorted(Comparator.comparingInt(Movement::number)).map(each -> each.shown(money)).toList();
-return new Booking(one.id(), one.status(), one.stay(), money.format(bill.total()), money.code(), HotelDocuments.rates(one.nights(), money),
- heldUntil(one), transactionId(one), paymentId(one),
- bill.annulment().map(any -> money.format(bill.refund(bill.credit()))),
- Optional.of(bill.refundStatus()).filter(any -> bill.refunded(0) > 0),
- BillView.chargeStatus(bill), bill.charges().taxLines(bill.taxes(), money),
- Optional.of(all.subList(isBrief ? Math.max(0, all.size() - BRIEF_MOVEMENTS) : 0, all.size())),
- bill.pending().map(proposal -> proposal.change().target().stay()),
- BillView.of(bill, money, true, !isBrief));
-}
+    static Booking of(Reservation one, Bill bill, Denomination money, boolean isBrief) {
+        List<Movement.Shown> all = Stream.concat(
+                        bill.refunds().stream(), bill.tenders().stream().map(Tender::payment))
+                .sorted(Comparator.comparingInt(Movement::number))
+                .map(each -> each.shown(money))
+                .toList();
+        return new Booking(
+                one.id(),
+                one.status(),
+                one.stay(),
+                money.format(bill.total()),
+                money.code(),
+                HotelDocuments.rates(one.nights(), money),
+                heldUntil(one),
+                transactionId(one),
+                paymentId(one),
+                bill.annulment().map(any -> money.format(bill.refund(bill.credit()))),
+                Optional.of(bill.refundStatus()).filter(any -> bill.refunded(0) > 0),
+                BillView.chargeStatus(bill),
+                bill.charges().taxLines(bill.taxes(), money),
+                Optional.of(all.subList(isBrief ? Math.max(0, all.size() - BRIEF_MOVEMENTS) : 0, all.size())),
+                bill.pending().map(proposal -> proposal.change().target().stay()),
+                BillView.of(bill, money, true, !isBrief));
+    }
 
-/** A reservation without a stored bill. With {@link BillView#NONE} it has the entity tag that 0.3.0 gave it. */
-public static Booking unbilled(Reservation one, Hotels state, BillView bill) {
+    /** A reservation without a stored bill. With {@link BillView#NONE} it has the entity tag that 0.3.0 gave it. */
+    public static Booking unbilled(Reservation one, Hotels state, BillView bill) {
         Denomination money = state.money(one.id());
         Aftermath aftermath = state.aftermath(one.id());
         Folio folio = state.folio(one.id());
@@ -97,7 +113,10 @@ public static Booking unbilled(Reservation one, Hotels state, BillView bill) {
                 money.format(Tax.total(folio.taxes(), one.nights(), one.stay().rooms())),
                 money.code(),
                 HotelDocuments.rates(one.nights(), money),
-                heldUntil(one), transactionId(one), paymentId(one), isCancelled ? Optional.of(money.format(refund)) : Optional.empty(),
+                heldUntil(one),
+                transactionId(one),
+                paymentId(one),
+                isCancelled ? Optional.of(money.format(refund)) : Optional.empty(),
                 isInParts ? Optional.of(folio.refunded().status()).filter(any -> refund > 0) : aftermath.refundOf(one),
                 Optional.of(state.chargeStatus(one.id())).filter(charge -> charge != Aftermath.ChargeStatus.PAID),
                 Tax.lines(folio.taxes(), one.nights(), one.stay().rooms(), money),
@@ -106,15 +125,21 @@ public static Booking unbilled(Reservation one, Hotels state, BillView bill) {
                                 .map(each -> each.shown(money))
                                 .toList())
                         : Optional.empty(),
-                folio.pending().map(change -> change.target().stay()), bill);
+                folio.pending().map(change -> change.target().stay()),
+                bill);
     }
 
-private static Optional<String> heldUntil(Reservation one) {
-return Optional.of(one.heldUntilNanos()).filter(any -> one.status() == Status.DRAFT).map(Timestamps::format); }
+    private static Optional<String> heldUntil(Reservation one) {
+        return Optional.of(one.heldUntilNanos())
+                .filter(any -> one.status() == Status.DRAFT)
+                .map(Timestamps::format);
+    }
 
-private static Optional<String> transactionId(Reservation one) {
-return Optional.of(one.transactionId()).filter(any -> one.money().attempts() > 0 && !one.isOnline()); }
+    private static Optional<String> transactionId(Reservation one) {
+        return Optional.of(one.transactionId()).filter(any -> one.money().attempts() > 0 && !one.isOnline());
+    }
 
-private static Optional<String> paymentId(Reservation one) {
-return Optional.of(one.id().transaction(one.money().online().attempt())).filter(any -> one.isOnline()); }
+    private static Optional<String> paymentId(Reservation one) {
+        return Optional.of(one.id().transaction(one.money().online().attempt())).filter(any -> one.isOnline());
+    }
 }

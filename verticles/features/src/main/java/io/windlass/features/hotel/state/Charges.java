@@ -1,12 +1,13 @@
 package io.windlass.features.hotel.state;
 
-import java.util.Comparator;
 import io.windlass.features.wallet.orders.Denomination;
-import java.util.TreeMap;
-import java.util.List;
 import io.windlass.kernel.record.Property;
 import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+
 /**
  * The price of a stay, as lines that keep the terms of their sale.
  *
@@ -26,7 +27,14 @@ public record Charges(List<RoomNight> lines, long fees) {
      * @param rate minor units for each room
      * @param isHeld whether the night counts its rooms as taken
      */
-    public record RoomNight(LocalDate date, int typeNumber, @Property(max = 64) String roomType, int rooms, long rate, Policy policy, boolean isHeld) {
+    public record RoomNight(
+            LocalDate date,
+            int typeNumber,
+            @Property(max = 64) String roomType,
+            int rooms,
+            long rate,
+            Policy policy,
+            boolean isHeld) {
         public RoomNight with(int otherRooms, boolean holds) {
             return new RoomNight(date, typeNumber, roomType, otherRooms, rate, policy, holds);
         }
@@ -38,8 +46,11 @@ public record Charges(List<RoomNight> lines, long fees) {
 
     /** The cancellation policy of a sale. */
     public record Policy(
-            @Property(value = "The arrival that the steps count from.", example = "2027-03-01") LocalDate arrival,
-            @Property(value = "The refund steps at the sale.", max = 10) List<Hotel.RefundStep> cancellation) {
+            @Property(value = "The arrival that the steps count from.", example = "2027-03-01")
+            LocalDate arrival,
+
+            @Property(value = "The refund steps at the sale.", max = 10)
+            List<Hotel.RefundStep> cancellation) {
         private int refundPercent(LocalDate today) {
             return cancellation.stream()
                     .filter(step -> !today.plusDays(step.daysBefore()).isAfter(arrival))
@@ -56,9 +67,18 @@ public record Charges(List<RoomNight> lines, long fees) {
     public static Charges of(Folio.Target sold, List<Hotel.RefundStep> steps, boolean isHeld) {
         Stay stay = sold.stay();
         Policy policy = new Policy(stay.checkIn(), steps);
-        return new Charges(sold.nights().stream()
-                .map(night -> new RoomNight(night.date(), sold.roomType(), stay.roomType(), stay.rooms(), night.rate(), policy, isHeld))
-                .toList(), 0);
+        return new Charges(
+                sold.nights().stream()
+                        .map(night -> new RoomNight(
+                                night.date(),
+                                sold.roomType(),
+                                stay.roomType(),
+                                stay.rooms(),
+                                night.rate(),
+                                policy,
+                                isHeld))
+                        .toList(),
+                0);
     }
 
     /** The price with taxes and fees, in minor units. */
@@ -72,7 +92,9 @@ public record Charges(List<RoomNight> lines, long fees) {
 
     /** The minor units that the policies forgive if all lines are cancelled. */
     public long refundable(List<Tax> taxes, LocalDate today) {
-        List<Part> all = lines.stream().map(line -> new Part(line.policy, line.rate * line.rooms, line.rooms)).toList();
+        List<Part> all = lines.stream()
+                .map(line -> new Part(line.policy, line.rate * line.rooms, line.rooms))
+                .toList();
         return total(taxes) - fees - fee(all, taxes, today);
     }
 
@@ -87,7 +109,9 @@ public record Charges(List<RoomNight> lines, long fees) {
             rooms -= part.rooms;
             byPercent.merge(part.policy.refundPercent(today), before - Tax.total(taxes, price, rooms), Long::sum);
         }
-        return byPercent.entrySet().stream().mapToLong(one -> one.getValue() - share(one.getValue(), one.getKey())).sum();
+        return byPercent.entrySet().stream()
+                .mapToLong(one -> one.getValue() - share(one.getValue(), one.getKey()))
+                .sum();
     }
 
     /** A percentage of an amount, rounded down. No product overflows. */
@@ -97,12 +121,19 @@ public record Charges(List<RoomNight> lines, long fees) {
 
     /** The rooms that it takes in a night. */
     public int held(Night.Id night) {
-        return lines.stream().filter(line -> line.isHeld && line.night().equals(night)).mapToInt(RoomNight::rooms).sum();
+        return lines.stream()
+                .filter(line -> line.isHeld && line.night().equals(night))
+                .mapToInt(RoomNight::rooms)
+                .sum();
     }
 
     /** A copy that takes or frees its rooms from a night on. */
     public Charges holding(boolean holds, LocalDate from) {
-        return new Charges(lines.stream().map(line -> line.date.isBefore(from) ? line : line.with(line.rooms, holds)).toList(), fees);
+        return new Charges(
+                lines.stream()
+                        .map(line -> line.date.isBefore(from) ? line : line.with(line.rooms, holds))
+                        .toList(),
+                fees);
     }
 
     private long price() {

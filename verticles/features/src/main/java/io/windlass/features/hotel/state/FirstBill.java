@@ -1,28 +1,43 @@
 package io.windlass.features.hotel.state;
 
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.List;
 import io.windlass.features.hotel.state.Movement.Kind;
 import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /** Derives the bill of a draft, or of a reservation whose money is in the rows of formats 2 and 3. */
 record FirstBill(Reservation now, Folio folio, Aftermath aftermath) {
     Bill bill() {
-        Charges charges = Charges.of(Folio.Target.of(now), now.cancellation(), now.status().holdsRooms());
+        Charges charges = Charges.of(
+                Folio.Target.of(now), now.cancellation(), now.status().holdsRooms());
         List<Movement> all = folio.hasMovements() ? folio.movements() : movements(charges.total(folio.taxes()));
         List<Movement> refunds = all.stream().filter(one -> !one.isPayment()).toList();
         List<Tender> tenders = all.stream()
                 .filter(Movement::isPayment)
-                .map(paid -> Tender.of(paid,
+                .map(paid -> Tender.of(
+                        paid,
                         sum(refunds, one -> one.payment() == paid.number()),
                         sum(refunds, one -> one.payment() == paid.number() && !one.isStuck())))
                 .toList();
-        Bill.Annulment annulment = new Bill.Annulment("", "",
-                all.isEmpty() ? charges.total(folio.taxes()) : sum(refunds, one -> one.kind() == Kind.CANCELLATION_REFUND),
+        Bill.Annulment annulment = new Bill.Annulment(
+                "",
+                "",
+                all.isEmpty()
+                        ? charges.total(folio.taxes())
+                        : sum(refunds, one -> one.kind() == Kind.CANCELLATION_REFUND),
                 sum(refunds, one -> one.kind() == Kind.REFUND));
-        return new Bill(now.id(), "", folio.taxes(), charges, tenders, refunds, all.size(),
-                now.status().isPaid() || tenders.stream().anyMatch(Tender::isMade), 0,
+        return new Bill(
+                now.id(),
+                "",
+                folio.taxes(),
+                charges,
+                tenders,
+                refunds,
+                all.size(),
+                now.status().isPaid() || tenders.stream().anyMatch(Tender::isMade),
+                0,
                 folio.pending().map(one -> new Bill.Proposal(one, Charges.of(one.target(), now.cancellation(), true))),
                 Optional.empty(),
                 Optional.of(annulment).filter(any -> now.status() == Status.CANCELLED),
@@ -40,11 +55,18 @@ record FirstBill(Reservation now, Folio folio, Aftermath aftermath) {
         // The transfer that paid is unknown once refunds have used the counter.
         String transfer = money.refund() > 0 ? now.id().reservationId() : now.transactionId();
         String reference = now.isOnline() ? now.id().transaction(money.online().attempt()) : transfer;
-        Movement payment = Movement.payment(0, now.account(), total, Movement.Cause.NONE, reference).with(state);
-        return aftermath.refundOf(now)
-                .map(status -> List.of(payment,
-                        payment.refund(1, Kind.CANCELLATION_REFUND, now.account(),
-                                new Movement.Progress(State.valueOf(status.name()), 1, now.transactionId(), money.refund(), 0))))
+        Movement payment = Movement.payment(0, now.account(), total, Movement.Cause.NONE, reference)
+                .with(state);
+        return aftermath
+                .refundOf(now)
+                .map(status -> List.of(
+                        payment,
+                        payment.refund(
+                                1,
+                                Kind.CANCELLATION_REFUND,
+                                now.account(),
+                                new Movement.Progress(
+                                        State.valueOf(status.name()), 1, now.transactionId(), money.refund(), 0))))
                 .orElse(List.of(payment));
     }
 

@@ -131,7 +131,7 @@ public final class HotelDocuments {
 
         private static Rejection refusal(Movement payment) {
             int number = payment.progress().refusal();
-            Optional<Rejection> known = payment.isByCard()
+            Optional<Rejection> known = payment.isByCard() || number == HotelRejection.CHANGE_NOT_PAID.number()
                     ? new PaymentOutcome("", PaymentOutcome.News.REFUSED, number, 0).rejection()
                     : new TransferOutcome("", number, 0, 0, 0).rejection();
             return known.orElse(HotelRejection.CHANGE_NOT_PAID);

@@ -44,12 +44,12 @@ public enum HotelRejection implements Rejection {
     TOO_MANY_CHANGES(1_616, 409, Retry.NEVER, "The reservation has too many payments or lines: book another stay"),
     /** The card payment of a change ended without a charge. */
     CHANGE_NOT_PAID(1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was"),
-/** The tenant has gone live since the payment. */
-PAID_WITH_TEST_MONEY(1_620, 409, Retry.NEVER, "The stay was paid with test money: pay it again"),
-/** The user has reached {@link UnpaidRooms#MAX}. */
-TOO_MANY_UNPAID_ROOMS(1_623, 409, Retry.LATER, "A user holds at most 10 unpaid rooms of a hotel: pay or cancel"),
-/** Format 3 does not record whether an account had paid a stay that was cancelled without a refund. */
-PAYMENT_UNKNOWN(1_626, 409, Retry.NEVER, "An earlier version cancelled the stay: refund it by a transfer");
+    /** The tenant has gone live since the payment. */
+    PAID_WITH_TEST_MONEY(1_620, 409, Retry.NEVER, "The stay was paid with test money: pay it again"),
+    /** The user has reached {@link UnpaidRooms#MAX}. */
+    TOO_MANY_UNPAID_ROOMS(1_623, 409, Retry.LATER, "A user holds at most 10 unpaid rooms of a hotel: pay or cancel"),
+    /** Format 3 does not record whether an account had paid a stay that was cancelled without a refund. */
+    PAYMENT_UNKNOWN(1_626, 409, Retry.NEVER, "An earlier version cancelled the stay: refund it by a transfer");
 
     private final Terms terms;
 

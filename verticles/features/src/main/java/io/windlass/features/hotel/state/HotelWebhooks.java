@@ -14,7 +14,7 @@ public final class HotelWebhooks {
     public static final String REFUND_FAILED = "reservation.refund_failed";
     public static final String DISPUTED = "reservation.disputed";
     public static final String CHARGED_BACK = "reservation.charged_back";
-public static final String PAYMENT_FAILED = "reservation.payment_failed";
+    public static final String PAYMENT_FAILED = "reservation.payment_failed";
 
     public static final List<String> ALL = List.of(
             PAID,
@@ -25,7 +25,9 @@ public static final String PAYMENT_FAILED = "reservation.payment_failed";
             CANCELLED,
             REFUNDED,
             REFUND_FAILED,
-            DISPUTED, CHARGED_BACK, PAYMENT_FAILED);
+            DISPUTED,
+            CHARGED_BACK,
+            PAYMENT_FAILED);
 
     private HotelWebhooks() {}
 }

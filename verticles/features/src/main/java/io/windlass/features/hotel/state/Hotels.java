@@ -1,12 +1,12 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.kernel.effect.Retry;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -69,9 +69,9 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Records<Hotel.Id, HotelTerms> terms;
     public final Records<Reservation.Id, Folio> folios;
     public final Records<Reservation.Id, Bill> bills;
-final Records<UnpaidRooms.Id, UnpaidRooms> unpaidRooms;
-public final GuestIndex byUser;
-public final GuestIndex byEmail;
+    final Records<UnpaidRooms.Id, UnpaidRooms> unpaidRooms;
+    public final GuestIndex byUser;
+    public final GuestIndex byEmail;
     public final GuestIndex byAccount;
     public final GuestIndex byTenant;
     public final Agenda agenda;
@@ -103,8 +103,8 @@ public final GuestIndex byEmail;
         this.terms = HotelTerms.ROWS.in(source);
         this.folios = Folio.ROWS.in(source);
         this.bills = Bill.ROWS.in(source);
-this.unpaidRooms = UnpaidRooms.ROWS.in(source);
-this.agenda = new Agenda(reservations, folios, bills);
+        this.unpaidRooms = UnpaidRooms.ROWS.in(source);
+        this.agenda = new Agenda(reservations, folios, bills);
 
         // The order is a disk format.
         this.byEmail =
@@ -112,8 +112,14 @@ this.agenda = new Agenda(reservations, folios, bills);
         this.byAccount =
                 new GuestIndex(reservations, archive, one -> one.money().accountId());
         this.byTenant = new GuestIndex(reservations, archive, one -> GuestIndex.ANYONE);
-        this.byUser = new GuestIndex(reservations, archive, one -> bills.find(one.id()).map(Bill::user).orElse(""));
-archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios).with(bills);
+        this.byUser = new GuestIndex(
+                reservations,
+                archive,
+                one -> bills.find(one.id()).map(Bill::user).orElse(""));
+        archive.add(reservations, kept, this::isFinished)
+                .with(aftermaths)
+                .with(folios)
+                .with(bills);
         archive.add(
                 nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
     }
@@ -163,14 +169,18 @@ archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios).
 
     /** The price of a reservation with its taxes and fees, in minor units. */
     public long total(Reservation one) {
-        return bill(one).total(); }
+        return bill(one).total();
+    }
 
-/** The stored bill of a reservation, or the one that its other rows stand for. */
-public Bill bill(Reservation one) {
-return bills.find(one.id()).orElseGet(() -> new FirstBill(one, folio(one.id()), aftermath(one.id())).bill()); }
+    /** The stored bill of a reservation, or the one that its other rows stand for. */
+    public Bill bill(Reservation one) {
+        return bills.find(one.id()).orElseGet(() -> new FirstBill(one, folio(one.id()), aftermath(one.id())).bill());
+    }
 
-/** The date at a reservation's hotel. For decisions and questions only. */
-public LocalDate today(Reservation.Id id, long nowNanos) { return hotels.find(id.hotelId()).orElseThrow().today(nowNanos); }
+    /** The date at a reservation's hotel. For decisions and questions only. */
+    public LocalDate today(Reservation.Id id, long nowNanos) {
+        return hotels.find(id.hotelId()).orElseThrow().today(nowNanos);
+    }
 
     /** Whether the guest's bank holds a payment of a reservation. */
     public boolean isDisputed(Reservation.Id id) {
@@ -214,8 +224,9 @@ public LocalDate today(Reservation.Id id, long nowNanos) { return hotels.find(id
 
     /** Queues a webhook. An event queues at most one. */
     public void announce(Reservation.Id id, String event, Moment moment) {
-        Optional<Tidings.Snapshot> snapshot = bills.find(id).map(bill -> new Tidings.Snapshot(reservations.find(id).orElseThrow(), bill));
-tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()), snapshot));
+        Optional<Tidings.Snapshot> snapshot = bills.find(id)
+                .map(bill -> new Tidings.Snapshot(reservations.find(id).orElseThrow(), bill));
+        tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()), snapshot));
     }
 
     /** The address where the guest pays. */
@@ -224,7 +235,11 @@ tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos
     }
 
     private boolean isFinished(Reservation one, long nowNanos) {
-        return bills.find(one.id()).map(bill -> hasEnded(bill.asPaid(one), nowNanos) && bill.isSettled()).orElseGet(() -> hasEnded(one, nowNanos) && one.releaseNanos() == NEVER && folio(one.id()).isSettled());
+        return bills.find(one.id())
+                .map(bill -> hasEnded(bill.asPaid(one), nowNanos) && bill.isSettled())
+                .orElseGet(() -> hasEnded(one, nowNanos)
+                        && one.releaseNanos() == NEVER
+                        && folio(one.id()).isSettled());
     }
 
     /** Whether a stay is over or cancelled, and no refund is under way or refused. */

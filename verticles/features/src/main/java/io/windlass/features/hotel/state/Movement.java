@@ -98,14 +98,23 @@ public record Movement(
             String reference) {}
 
     /** A payment that is ordered. */
-public static Movement payment(int number, TransferOrder.Party payer, long amount, Cause change, String reference) {
-return new Movement(number, Kind.PAYMENT, number, payer, amount, change, new Progress(State.ORDERED, 1, reference, amount, 0)); }
+    public static Movement payment(int number, TransferOrder.Party payer, long amount, Cause change, String reference) {
+        return new Movement(
+                number,
+                Kind.PAYMENT,
+                number,
+                payer,
+                amount,
+                change,
+                new Progress(State.ORDERED, 1, reference, amount, 0));
+    }
 
-/** A refund of this payment. */
-public Movement refund(int place, Kind purpose, TransferOrder.Party to, Progress attempt) {
-return new Movement(place, purpose, number, to, attempt.moved, Cause.NONE, attempt); }
+    /** A refund of this payment. */
+    public Movement refund(int place, Kind purpose, TransferOrder.Party to, Progress attempt) {
+        return new Movement(place, purpose, number, to, attempt.moved, Cause.NONE, attempt);
+    }
 
-public State state() {
+    public State state() {
         return progress.state;
     }
 

@@ -54,9 +54,11 @@ public record Reservation(
         }
 
         /** The id of a refund, or of the payment for a change. */
-public String movement(int number) { return reservationId + "-c" + number; }
+        public String movement(int number) {
+            return reservationId + "-c" + number;
+        }
 
-public Hotel.Id hotelId() {
+        public Hotel.Id hotelId() {
             return new Hotel.Id(tenant, reservationId.substring(0, reservationId.indexOf(':')));
         }
 
@@ -240,9 +242,11 @@ public Hotel.Id hotelId() {
     }
 
     /** Whether it is a draft whose hold has ended. */
-public boolean hasExpired(long nowNanos) { return status == Status.EXPIRED || (status == Status.DRAFT && heldUntilNanos <= nowNanos); }
+    public boolean hasExpired(long nowNanos) {
+        return status == Status.EXPIRED || (status == Status.DRAFT && heldUntilNanos <= nowNanos);
+    }
 
-/** Whether the checkout page is open. */
+    /** Whether the checkout page is open. */
     public boolean hasPage() {
         return status == Status.PENDING && money.online.isOpen;
     }

@@ -67,9 +67,11 @@ public record Tax(String name, long millionths, long perNight) {
 
     /** The price of a stay with its taxes and fees, in minor units. */
     public static long total(List<Tax> taxes, List<Reservation.Price> nights, int rooms) {
-        return total(taxes, Reservation.total(nights, rooms), nights.size() * rooms); }
+        return total(taxes, Reservation.total(nights, rooms), nights.size() * rooms);
+    }
 
-static long total(List<Tax> taxes, long price, int roomNights) { long total = price;
+    static long total(List<Tax> taxes, long price, int roomNights) {
+        long total = price;
         for (Tax tax : taxes) {
             total += tax.amount(price, roomNights);
         }
@@ -78,9 +80,11 @@ static long total(List<Tax> taxes, long price, int roomNights) { long total = pr
 
     /** The lines that add up to {@link #total}. */
     public static Lines lines(List<Tax> taxes, List<Reservation.Price> nights, int rooms, Denomination money) {
-        return lines(taxes, Reservation.total(nights, rooms), nights.size() * rooms, money); }
+        return lines(taxes, Reservation.total(nights, rooms), nights.size() * rooms, money);
+    }
 
-static Lines lines(List<Tax> taxes, long price, int roomNights, Denomination money) { if (taxes.isEmpty()) {
+    static Lines lines(List<Tax> taxes, long price, int roomNights, Denomination money) {
+        if (taxes.isEmpty()) {
             return new Lines(Optional.empty(), Optional.empty());
         }
         return new Lines(
@@ -92,8 +96,6 @@ static Lines lines(List<Tax> taxes, long price, int roomNights, Denomination mon
 
     /** Rounds half up, once for the stay. The price is split so that no product overflows. */
     private long amount(long price, int roomNights) {
-        return price / WHOLE * millionths
-                + (price % WHOLE * millionths + WHOLE / 2) / WHOLE
-                + perNight * roomNights;
+        return price / WHOLE * millionths + (price % WHOLE * millionths + WHOLE / 2) / WHOLE + perNight * roomNights;
     }
 }

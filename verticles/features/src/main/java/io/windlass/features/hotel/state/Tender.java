@@ -1,9 +1,10 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.features.payment.state.PaymentOutcome;
-import io.windlass.features.wallet.orders.TransferOrder;
-import io.windlass.features.payment.state.PaymentOutcome.Standing;
 import io.windlass.features.hotel.state.Movement.State;
+import io.windlass.features.payment.state.PaymentOutcome;
+import io.windlass.features.payment.state.PaymentOutcome.Standing;
+import io.windlass.features.wallet.orders.TransferOrder;
+
 /**
  * A payment of a {@link Bill}, and the money that has gone back from it. Amounts are totals in minor units, so a refund
  * counts once, whoever makes it.
@@ -14,7 +15,8 @@ import io.windlass.features.hotel.state.Movement.State;
  * @param isDue whether the refund of {@link #owed} has yet to be ordered
  * @param isAsked whether an order for a refund or a statement awaits its answer
  */
-public record Tender(Movement payment, Standing standing, long granted, TransferOrder.Party payee, boolean isDue, boolean isAsked) {
+public record Tender(
+        Movement payment, Standing standing, long granted, TransferOrder.Party payee, boolean isDue, boolean isAsked) {
     public static Tender of(Movement payment, long granted, long returned) {
         return new Tender(payment, Standing.NONE.plusReturned(returned), granted, payment.party(), false, false);
     }
@@ -51,7 +53,12 @@ public record Tender(Movement payment, Standing standing, long granted, Transfer
 
     /** The granted money that the guest lacks. */
     public long owed() {
-        return Math.max(0, granted - standing.gone());
+        return Math.max(standing.owed(), granted - standing.gone());
+    }
+
+    /** The refunds that are made or owed. */
+    public long refunded() {
+        return standing.returned() + owed();
     }
 
     /** Whether the wallet or the provider has refused its refund. */
@@ -65,7 +72,7 @@ public record Tender(Movement payment, Standing standing, long granted, Transfer
 
     /** A copy that owes {@code more} to the guest, and refunds all that it owes to {@code to}. */
     public Tender granting(long more, TransferOrder.Party to) {
-        return new Tender(payment, standing, standing.gone() + owed() + more, to, true, isAsked);
+        return new Tender(payment, standing, more == 0 ? granted : standing.gone() + owed() + more, to, true, isAsked);
     }
 
     public Tender asked(boolean isForRefund) {
@@ -76,6 +83,12 @@ public record Tender(Movement payment, Standing standing, long granted, Transfer
     public Tender told(Standing news, boolean isAnswer) {
         long all = Math.max(granted, news.returned() + news.owed());
         boolean wasHeld = news.phase() == PaymentOutcome.Phase.DISPUTED || news.lost() < standing.lost();
-        return new Tender(payment, news, all, payee, (isDue || wasHeld) && all > news.gone(), isAsked && !isAnswer);
+        return new Tender(
+                payment,
+                news,
+                all,
+                payee,
+                (isDue || wasHeld) && (all > news.gone() || news.owed() > 0),
+                isAsked && !isAnswer);
     }
 }

@@ -1,7 +1,8 @@
 package io.windlass.features.hotel.state;
 
-import io.windlass.kernel.record.RecordTable;
 import io.windlass.features.hotel.state.Reservation.Status;
+import io.windlass.kernel.record.RecordTable;
+
 /** The rooms that an end user holds at a hotel without having paid. */
 public record UnpaidRooms(Id id, int rooms) {
     public static final int MAX = 10;

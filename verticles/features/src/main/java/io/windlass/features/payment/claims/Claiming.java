@@ -57,6 +57,8 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         PaymentOutcome.News news = news(wanted);
         if (news != news(before.claims()) && payment.isPaid()) {
             state.tellLater(id, news, 0, /* refundId= */ "", moment);
+        } else {
+            state.tellStanding(id, moment);
         }
     }
 

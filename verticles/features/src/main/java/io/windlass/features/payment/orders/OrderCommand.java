@@ -1,11 +1,13 @@
 package io.windlass.features.payment.orders;
 
 import io.windlass.features.payment.charges.ShopCommand;
+import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.sellers.SellerEvent;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Seller;
@@ -20,6 +22,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Commands that other features send over channels. */
 public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Payments> {
@@ -34,6 +37,11 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
     record OrderPayment(Arrival arrival, PaymentOrder order) implements OrderCommand {
         @Override
         public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            return open(state, moment, refusal -> new OrderEvent.PaymentOrdered(this, refusal));
+        }
+
+        /** {@code first} makes the first event from the rejection number. */
+        private Outcome<Payments> open(Payments state, Moment moment, IntFunction<OrderEvent> first) {
             Seller.Id id = new Seller.Id(order.id().tenant(), order.payee().sellerId());
             SellerCommand.PutSeller put =
                     new SellerCommand.PutSeller(id, order.payee().name(), order.money(), 0, "");
@@ -42,10 +50,10 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
             ShopCommand.OpenPayment opening = opening();
             Outcome<Payments> outcome = opening.decide(state, moment, Optional.of(seller));
             if (outcome instanceof Outcome.Answered<Payments> answered) {
-                return Outcome.logged(new OrderEvent.PaymentOrdered(this, refusal(answered)));
+                return Outcome.logged(first.apply(refusal(answered)));
             }
             List<Event<Payments>> events = new ArrayList<>();
-            events.add(new OrderEvent.PaymentOrdered(this, 0));
+            events.add(first.apply(0));
             if (known.isEmpty()) {
                 events.add(new SellerEvent.SellerPut(put, true));
             }
@@ -115,6 +123,60 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
         @Override
         public Outcome<Payments> decideNext(Payments state, Moment moment) {
             return Outcome.logged(new OrderEvent.PaymentReleased(this));
+        }
+    }
+
+    /** Opens a payment as {@link OrderPayment} does, unless a live tenant would get test money. */
+    @Message(value = 0x0768, format = 4)
+    record OrderCheckout(Arrival arrival, PaymentOrder order, String description, String email)
+            implements OrderCommand {
+        @Override
+        public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            int tenant = order.id().tenant();
+            IntFunction<OrderEvent> first = refusal -> new OrderEvent.CheckoutOrdered(this, refusal);
+            Psp psp = state.stripe.psp(
+                    tenant, Psp.ofSecret(order.ticket().secret()).orElse(Psp.NONE));
+            if (state.books.main(tenant).isLive() && !psp.isLive()) {
+                return Outcome.logged(first.apply(PaymentRejection.PROVIDER_NOT_LIVE.number()));
+            }
+            return state.risks
+                            .rules
+                            .find(tenant)
+                            .filter(rules -> rules.blocks(email))
+                            .isPresent()
+                    ? Outcome.logged(first.apply(PaymentRejection.RISK_REJECTED.number()))
+                    : new OrderPayment(arrival, order).open(state, moment, first);
+        }
+    }
+
+    /** See {@link PaymentOrder.Settlement}. */
+    @Message(value = 0x076B, format = 4)
+    record SettleOrdered(Arrival arrival, PaymentOrder.Settlement order) implements OrderCommand {
+        @Override
+        public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            long refund = order.id()
+                    .orderedBy(arrival, state)
+                    .map(payment -> refund(state, payment))
+                    .orElse(0L);
+            return Outcome.logged(new OrderEvent.OrderedSettled(this, refund));
+        }
+
+        private long refund(Payments state, Payment payment) {
+            PaymentOutcome.Standing standing =
+                    state.orderers.find(payment.id()).orElseThrow().standing(state);
+            long refundable = state.books.standing(payment).refundable(payment, 0);
+            return standing.phase() == PaymentOutcome.Phase.PAID
+                    ? Math.max(0, Math.min(order.total() - standing.gone(), refundable))
+                    : 0;
+        }
+    }
+
+    /** Erases the buyer of a payment that the same feature has ordered. */
+    @Message(value = 0x076E, format = 4)
+    record EraseBuyer(Arrival arrival, PaymentOrder.Id id) implements OrderCommand {
+        @Override
+        public Outcome<Payments> decideNext(Payments state, Moment moment) {
+            return Outcome.logged(new OrderEvent.BuyerErased(this));
         }
     }
 }

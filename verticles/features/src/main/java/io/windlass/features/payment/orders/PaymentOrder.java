@@ -2,9 +2,11 @@ package io.windlass.features.payment.orders;
 
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.state.Ledger;
+import io.windlass.features.payment.state.Orderer;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
@@ -29,13 +31,33 @@ public record PaymentOrder(
     /** An id in the partition where the payments of its tenant live. */
     public static final String HOME = Ledger.PREFIX;
 
+    /** The name of a buyer after an erasure. */
+    public static final String ERASED = "erased";
+
     /**
      * The reply address of the ordering feature.
      *
      * @param answer the number of its command that brings the {@code PaymentOutcome}
      * @param subject its own key, returned with each outcome
      */
-    public record Back(int answer, String subject) {}
+    public record Back(int answer, String subject) {
+        Orderer orderer(Id id, Arrival arrival, boolean takesStatements) {
+            return new Orderer(id.payment(), arrival.from(), answer, subject, takesStatements, "");
+        }
+    }
+
+    /**
+     * An order to refund until the buyer has {@code total} minor units back, counting all refunds and chargebacks. So
+     * it cannot refund twice. GIVEN_BACK answers it, and from then on every outcome has a statement.
+     *
+     * @param payee an account of the wallet; an empty id for the card
+     */
+    public record Settlement(Back back, Id id, long total, String refundId, TransferOrder.Party payee) {
+        /** Called by events of format 4 only. */
+        public void send(Channels channels, Moment moment, int partition) {
+            channels.send(moment, address(partition), arrival -> new OrderCommand.SettleOrdered(arrival, this));
+        }
+    }
 
     /** Names a payment. */
     public record Id(int tenant, String paymentId) {
@@ -101,6 +123,19 @@ public record PaymentOrder(
     /** Delivers the order of a payment if it is paid. Called by events of format 3 only. */
     public static void release(Channels channels, Moment moment, int partition, Id id) {
         channels.send(moment, address(partition), arrival -> new OrderCommand.ReleasePayment(arrival, id));
+    }
+
+    /** Sends the order with the texts of its page; its outcomes have statements. Called by events of format 4 only. */
+    public void checkOut(Channels channels, Moment moment, int partition, String description, String email) {
+        channels.send(
+                moment,
+                address(partition),
+                arrival -> new OrderCommand.OrderCheckout(arrival, this, description, email));
+    }
+
+    /** Removes the buyer's name and address from a payment. Called by events of format 4 only. */
+    public static void eraseBuyer(Channels channels, Moment moment, int partition, Id id) {
+        channels.send(moment, address(partition), arrival -> new OrderCommand.EraseBuyer(arrival, id));
     }
 
     private static int address(int partition) {

@@ -63,6 +63,7 @@ public sealed interface StripeEvent extends PaymentEvent {
                             || (isDebit && payment.status() == Status.UNKNOWN))) {
                 state.payments.put(
                         payment.with(Status.PROCESSING, new Payment.Attempt(now, "debit started", next.nextNanos())));
+                state.tellStanding(payment.id(), moment);
             } else if (!cause.reason().isEmpty()) {
                 state.payments.put(
                         payment.with(payment.status(), new Payment.Attempt(now, cause.reason(), next.nextNanos())));

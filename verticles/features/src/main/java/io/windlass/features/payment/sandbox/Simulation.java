@@ -151,6 +151,7 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
                 payment.retry().done()));
         state.sandboxCharges.put(
                 charge().queue(entry(report(ProviderReport.Kind.DEBIT_SUCCEEDED, "", 0)), DEBIT_NANOS, moment));
+        state.tellStanding(payment.id(), moment);
     }
 
     /** Books an entry of a payment. Called by events only. */

@@ -228,6 +228,10 @@ public record Payment(
         return new Payment(id, buyer, money, status, checkout, all, attempts, retry, hasRates);
     }
 
+    public Payment with(Buyer other) {
+        return new Payment(id, other, money, status, checkout, orders, attempts, retry, hasRates);
+    }
+
     public Payment with(Checkout changed) {
         return new Payment(id, buyer, money, status, changed, orders, attempts, retry, hasRates);
     }

@@ -61,12 +61,66 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
         CHARGED_BACK
     }
 
+    /** The progress of a charge. */
+    public enum Phase implements StoredCode {
+        @Code(1)
+        OPEN,
+        /** A bank debit has begun, and takes days. */
+        @Code(2)
+        DEBITING,
+        @Code(3)
+        PAID,
+        @Code(4)
+        DISPUTED,
+        /** The payment was refused or cancelled, or has failed. */
+        @Code(5)
+        ENDED
+    }
+
+    /** The worth of a payment's money. */
+    public enum Mode implements StoredCode {
+        @Code(1)
+        TEST,
+        @Code(2)
+        LIVE,
+        /** Test money of a tenant that has gone live. */
+        @Code(3)
+        VOID
+    }
+
+    /**
+     * The statement that follows each outcome for an orderer of format 4. Amounts are totals in minor units.
+     *
+     * @param returned the refunds that have not failed, whoever made them
+     * @param owed the failed refunds that are set aside for the buyer
+     * @param lost the money that the provider has taken for good, and void money
+     */
+    public record Standing(Phase phase, Mode mode, long returned, long owed, long lost) {
+        public static final Standing NONE = new Standing(Phase.ENDED, Mode.TEST, 0, 0, 0);
+        public static final Standing OPENED = new Standing(Phase.OPEN, Mode.TEST, 0, 0, 0);
+
+        /** The money that the buyer has back. */
+        public long gone() {
+            return returned + lost;
+        }
+
+        public Standing plusReturned(long more) {
+            return new Standing(phase, mode, returned + more, owed, lost);
+        }
+    }
+
     /** A command of the ordering feature, which payments write but never decide. */
-    private record Telling(int type, Arrival arrival, PaymentOutcome outcome) implements Command<Payments> {
+    private record Telling(int type, Arrival arrival, PaymentOutcome outcome, Optional<Standing> standing)
+            implements Command<Payments> {
         @Override
         public void write(Sink sink) {
             arrival.write(sink);
             outcome.write(sink);
+            standing.ifPresent(one -> sink.u8(one.phase.code())
+                    .u8(one.mode.code())
+                    .u64(one.returned)
+                    .u64(one.owed)
+                    .u64(one.lost));
         }
 
         @Override
@@ -94,7 +148,12 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
 
     /** Sends this outcome to {@code orderer} as its command number {@code answer}. */
     public void send(Channels channels, Moment moment, int orderer, int answer) {
-        channels.send(moment, orderer, arrival -> new Telling(answer, arrival, this));
+        channels.send(moment, orderer, arrival -> new Telling(answer, arrival, this, Optional.empty()));
+    }
+
+    /** Sends it with a statement. */
+    public void send(Channels channels, Moment moment, Orderer to, Standing standing) {
+        channels.send(moment, to.from(), arrival -> new Telling(to.answer(), arrival, this, Optional.of(standing)));
     }
 
     /** Writes the wire form. */

@@ -32,6 +32,7 @@ public enum PaymentRejection implements Rejection {
     MISMATCH_OUTDATED(1_724, 409, Retry.NEVER, "The account was corrected since: reconcile again"),
     DAY_TOO_LARGE(1_725, 422, Retry.NEVER, "The day has over 100,000 entries, too many for a file"),
     NO_PROVIDER(1_726, 409, Retry.NEVER, "There is no payment provider"),
+    PROVIDER_NOT_LIVE(1_734, 409, Retry.NEVER, "The tenant has gone live, so test money buys nothing"),
     SANDBOX_OFF(1_727, 409, Retry.NEVER, "The sandbox is not the payment provider"),
     PAYMENT_DISPUTED(1_728, 422, Retry.LATER, "A dispute has taken the money of this refund"),
     SELLER_HAS_NO_ACCOUNT(

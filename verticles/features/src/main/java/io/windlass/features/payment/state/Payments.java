@@ -271,12 +271,17 @@ public final class Payments implements ChannelState, ArchiveState {
 
     /** Sends an outcome to the feature that ordered the payment, if any. */
     public void tell(Payment.Id id, News news, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tell(channels, moment, news));
+        orderers.find(id).ifPresent(one -> one.tell(this, moment, news, 0, "", 0));
+    }
+
+    /** Sends it a statement, if it takes those. */
+    public void tellStanding(Payment.Id id, Moment moment) {
+        orderers.find(id).filter(Orderer::takesStatements).ifPresent(one -> tell(id, News.OPENED, moment));
     }
 
     /** Sends it news that came after the charge. Only for a tenant with {@code TenantBooks}. */
     public void tellLater(Payment.Id id, News news, long amount, String refundId, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount, refundId));
+        orderers.find(id).ifPresent(one -> one.tell(this, moment, news, amount, refundId, PaymentOutcome.LATER));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */

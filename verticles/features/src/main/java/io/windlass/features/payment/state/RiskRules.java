@@ -57,4 +57,8 @@ public record RiskRules(
     public static RiskRules none(int tenant) {
         return new RiskRules(tenant, List.of(), List.of(), Optional.empty(), Optional.empty());
     }
+
+    public boolean blocks(String buyer) {
+        return blockedBuyers.stream().map(String::strip).anyMatch(buyer.strip()::equalsIgnoreCase);
+    }
 }

@@ -41,9 +41,7 @@ public final class Risks {
     }
 
     private Optional<String> brokenRule(RiskRules active, Payment payment) {
-        if (active.blockedBuyers().stream()
-                .map(String::strip)
-                .anyMatch(payment.buyer().buyer().strip()::equalsIgnoreCase)) {
+        if (active.blocks(payment.buyer().buyer())) {
             return Optional.of("blocked_buyers");
         }
         if (active.amountLimits().stream().anyMatch(limit -> limit.isExceeded(payment.money(), payment.amount()))) {

@@ -4,6 +4,7 @@ import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Orderer;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentStanding;
@@ -19,6 +20,7 @@ import io.windlass.kernel.rule.Deadlines;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The due requests that create, read and expire Checkout sessions at Stripe. */
@@ -34,6 +36,9 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
 
     /** The type of the error for a key that was used with other parameters. */
     private static final String KEY_USED = "idempotency_error";
+
+    /** Stripe refuses a session with an invalid address. */
+    private static final Pattern EMAIL = Pattern.compile("[\\w+-]+(\\.[\\w+-]+)*@([A-Za-z0-9-]+\\.)+[A-Za-z]{2,}");
 
     Stream<StripeCall> all() {
         return committed.sessionsByTime.due(deadlines, AT_ONCE).stream().map(this::session);
@@ -115,6 +120,12 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
         form.put("metadata[tenant]", tenant);
         form.put("metadata[payment_id]", payment.id().paymentId());
         form.put("success_url", payment.buyer().returnUrl());
+        committed
+                .orderers
+                .find(payment.id())
+                .map(Orderer::email)
+                .filter(EMAIL.asMatchPredicate())
+                .ifPresent(email -> form.put("customer_email", email));
         if (!details.cancelUrl().isEmpty()) {
             form.put("cancel_url", details.cancelUrl());
         }

@@ -54,6 +54,10 @@ public final class LiveRun<S> {
     private final S committed;
     private final List<Entry> log = new ArrayList<>();
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
+
+    /** The format that the requests of a {@link CalledFeature} see. */
+    public int format = Integer.MAX_VALUE;
+
     private int committedCount;
     long time = FIRST_NANOS;
     long reads;

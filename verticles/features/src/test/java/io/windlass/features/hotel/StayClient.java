@@ -1,0 +1,106 @@
+package io.windlass.features.hotel;
+
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.payment.PaymentFeature;
+import io.windlass.features.payment.provider.PaymentSettings;
+import io.windlass.features.wallet.WalletFeature;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.feature.contract.ReadRequest;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/** Calls the endpoints of a {@link StayPartition}. Each command's messages arrive before the next step. */
+final class StayClient {
+    private static final AtomicLong TOKENS = new AtomicLong();
+    private static final PaymentSettings SETTINGS = new PaymentSettings(
+            () -> "http://localhost:8080",
+            "",
+            Set.of(),
+            PaymentSettings.Stripe.NONE,
+            Optional.empty(),
+            TOKENS::incrementAndGet);
+    private static final Map<String, Served> ENDPOINTS = endpoints();
+
+    final StayPartition node;
+    int format = Bill.FORMAT;
+
+    private record Served(int host, Endpoint<?> endpoint) {}
+
+    StayClient(int kept) {
+        node = new StayPartition(features(kept));
+    }
+
+    private static List<Feature<?>> features(int kept) {
+        return List.of(new WalletFeature(), new PaymentFeature(SETTINGS, kept), new HotelFeature(SETTINGS, kept));
+    }
+
+    private static Map<String, Served> endpoints() {
+        Map<String, Served> all = new HashMap<>();
+        List<Feature<?>> features = features(0);
+        features.forEach(feature -> feature.endpoints()
+                .forEach(one -> all.put(one.method() + " " + one.path(), new Served(features.indexOf(feature), one))));
+        return all;
+    }
+
+    /** Sends the parameters of the path, then names and values. */
+    Answer call(String name, Object... fields) {
+        Served served = ENDPOINTS.get(name);
+        Map<String, Object> raw = new HashMap<>();
+        int next = 0;
+        for (String segment : name.split("/", -1)) {
+            if (segment.startsWith("{")) {
+                raw.put(segment.substring(1, segment.length() - 1), fields[next++]);
+            }
+        }
+        for (; next < fields.length; next += 2) {
+            raw.put((String) fields[next], fields[next + 1]);
+        }
+        ReadRequest request =
+                (ReadRequest) good(ReadRequest.read(0, shared(node.hosts.get(0)), served.endpoint.fields(), raw));
+        return serve(node.hosts.get(served.host), served.endpoint, request.inFormat(format));
+    }
+
+    private static <S> SharedTable shared(StayPartition.Hosted<S> wallet) {
+        return wallet.feature.shared(wallet.committed);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <S> Answer serve(StayPartition.Hosted<S> host, Endpoint<?> endpoint, Request request) {
+        Verb<S> verb = (Verb<S>) endpoint.verb();
+        Function<Verb.Inquiry<S>, Answer> ask =
+                one -> ((Finding.Found<S>) host.read(rows -> one.question().ask(rows, node.moment(0)))).answer();
+        Function<Verb.Intent<S>, Answer> submit = intent -> {
+            Answer answer = host.submit(intent.command());
+            node.carry();
+            return answer;
+        };
+        if (verb instanceof Verb.Submit<S> single) {
+            return submit.apply(good(single.reader().read(request)));
+        }
+        Verb.Asking<S> asking = verb instanceof Verb.Run<S> run
+                ? good(run.reader().read(request))
+                : good(((Verb.Ask<S>) verb).reader().read(request));
+        return asking instanceof Plan<S> plan ? Plans.runAlone(plan, ask, submit) : ask.apply((Verb.Inquiry<S>) asking);
+    }
+
+    private static <T> T good(Read<T> read) {
+        if (read instanceof Read.Good<T> good) {
+            return good.value();
+        }
+        throw new AssertionError(read);
+    }
+}

@@ -1,0 +1,113 @@
+package io.windlass.features.hotel;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.Mail;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.table.SavedTables;
+import io.windlass.kernel.table.Tables;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The wallet, payments and hotels on one set of tables, without log, disk or threads. */
+final class StayPartition {
+    private final List<Feature<?>> features;
+    final List<Event<?>> log = new ArrayList<>();
+    List<Hosted<?>> hosts;
+    Tables tables;
+    long nowNanos = 1_800_000_000_000_000_000L;
+    private Aged aged;
+
+    /** A feature with its two views of the tables. */
+    final class Hosted<S> {
+        final Feature<S> feature;
+        final S committed;
+        private final S decided;
+
+        private Hosted(Feature<S> feature) {
+            this.feature = feature;
+            this.committed = feature.state(tables.committed());
+            this.decided = feature.state(tables.decided());
+        }
+
+        /** Decides and commits a command; a duplicate gets an empty answer. */
+        Answer submit(Command<S> command) {
+            tables.ageing().decided().clear();
+            command.touch(decided);
+            command.touchBehind(decided);
+            Outcome<S> outcome =
+                    aged.read(tables.ageing().decided(), () -> feature.decide(command, decided, moment(1)));
+            if (!(outcome instanceof Outcome.Logged<S> logged)) {
+                return outcome instanceof Outcome.Answered<S> answered ? answered.answer() : Answer.done();
+            }
+            for (Event<S> event : logged.events()) {
+                log.add(event);
+                event.evolve(decided, moment(0));
+            }
+            Answer answer = logged.events().get(logged.events().size() - 1).answer(decided, moment(0));
+            tables.seal();
+            tables.commit();
+            return answer;
+        }
+
+        <T> T read(Function<S, T> reader) {
+            return aged.read(tables.ageing().committed(), () -> feature.read(committed, () -> reader.apply(committed)));
+        }
+
+        private void begin() {
+            feature.genesis(decided).forEach(this::submit);
+        }
+
+        private void work() {
+            read(rows -> feature.due(rows, Deadlines.at(nowNanos))).forEach(this::submit);
+        }
+
+        private <R> void sendTo(Hosted<R> receiver) {
+            Mail.to(receiver.feature, committed).forEach(receiver::submit);
+            Mail.taken(feature, committed, receiver.feature).forEach(this::submit);
+        }
+    }
+
+    StayPartition(List<Feature<?>> features) {
+        this.features = features;
+        restore(new byte[0]);
+        hosts.forEach(one -> one.begin());
+    }
+
+    byte[] backUp() {
+        return SavedTables.save(tables);
+    }
+
+    void restore(byte[] backup) {
+        tables = new Tables(
+                features.stream().flatMap(one -> one.tables().stream()).toList());
+        SavedTables.load(tables, backup);
+        aged = new Aged(tables.ageing());
+        hosts = features.stream().<Hosted<?>>map(one -> new Hosted<>(one)).toList();
+    }
+
+    /** Delivers messages until none is left. */
+    void carry() {
+        for (int before = -1; before < log.size(); ) {
+            before = log.size();
+            hosts.forEach(from -> hosts.forEach(to -> from.sendTo(to)));
+        }
+    }
+
+    void pass(Duration time) {
+        nowNanos += time.toNanos();
+        hosts.forEach(one -> one.work());
+        carry();
+    }
+
+    Moment moment(int ahead) {
+        return new Moment(1, (long) log.size() + ahead, nowNanos);
+    }
+}

@@ -1,0 +1,271 @@
+package io.windlass.features.hotel;
+
+import static io.windlass.features.hotel.Inn.cents;
+import static io.windlass.features.hotel.Inn.day;
+import static io.windlass.features.hotel.Inn.members;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.features.payment.PaymentRun;
+import io.windlass.kernel.answer.Answer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A random life of one stay: changes, the front desk and cancellations, among bank debits, refunds in the provider's
+ * dashboard, failing refunds, disputes and restores. After each step, guest and hotel have the money and the nights of
+ * {@link Entitlement}. Every request is sent twice. A quarter of the stays is paid in format 3.
+ */
+public final class StayRun {
+    static final int NIGHTS = 12;
+
+    private static final int STEPS = 14;
+    private static final List<String> TYPES = List.of("double", "suite");
+
+    final Inn inn;
+    private final Entitlement model = new Entitlement();
+    private final SplittableRandom random;
+    private final List<String> cards = new ArrayList<>();
+    private final TreeMap<String, Long> debits = new TreeMap<>();
+    private final List<String> story = new ArrayList<>();
+    private Entitlement.Wanted stay;
+    private String status = "booked";
+    private boolean losesRequest;
+    private int restores;
+
+    StayRun(long seed) {
+        random = new SplittableRandom(seed);
+        inn = new Inn(seed % 3 == 0 ? 0 : Integer.MAX_VALUE);
+    }
+
+    /** Runs a seed. */
+    public static PaymentRun.Summary of(long seed) {
+        StayRun run = new StayRun(seed);
+        StayPartition node = run.inn.client.node;
+        long start = node.nowNanos;
+        Optional<String> failure = Optional.empty();
+        try {
+            run.play();
+        } catch (AssertionError | RuntimeException wrong) {
+            failure = Optional.of("seed " + seed + ": " + wrong + " after " + run.story);
+        }
+        return new PaymentRun.Summary(
+                node.tables.digest(), node.nowNanos - start, node.log.size(), run.restores, failure);
+    }
+
+    void play() {
+        inn.ok("PUT /v1/hotels/{hotel_id}/taxes", "h1", "taxes", List.of(Map.of("name", "VAT", "percent", 10L)));
+        changeTerms();
+        int from = random.nextInt(4);
+        stay = new Entitlement.Wanted("double", from, from + random.nextInt(1, 5), random.nextInt(1, 4));
+        model.change(stay, false, true);
+        inn.client.format = random.nextInt(4) == 0 ? 3 : 4;
+        inn.draft(stay.from(), stay.to(), stay.rooms());
+        collect(model.price, random.nextInt(inn.client.format - 1), inn::pay);
+        inn.client.format = 4;
+        inn.act("cancel", "dry_run", "true");
+        for (int i = 0; i < STEPS; i++) {
+            step();
+            check();
+        }
+        while (!debits.isEmpty()) {
+            endDebit();
+        }
+        inn.client.node.pass(Duration.ofDays(2L * NIGHTS));
+        check();
+        long payable = cards.isEmpty()
+                ? 0
+                : cents(inn.ok("GET /v1/sellers/{seller_id}/balance", "hotel:h1")
+                        .get("payable"));
+        assertEquals(model.received, payable + inn.posted("hotel:h1"), "the hotel's money");
+    }
+
+    private void step() {
+        String card = cards.isEmpty() ? "" : cards.get(random.nextInt(cards.size()));
+        long left = card.isEmpty() ? 0 : charged(card);
+        long part = random.nextBoolean() ? left : left / 3;
+        int dice = random.nextInt(12);
+        story.add("day " + model.today + " dice " + dice);
+        if (dice < 2 && model.today < 4) {
+            model.today++;
+            inn.client.node.pass(Duration.ofDays(1));
+        } else if (dice == 2) {
+            changeTerms();
+        } else if (dice == 3 && !debits.isEmpty()) {
+            endDebit();
+        } else if (dice == 4 && part > 0) {
+            inn.simulate(card, "dashboard_refund", "amount", Inn.text(part));
+            model.give(part);
+        } else if (dice == 5 && part > 0) {
+            inn.simulate(card, "dispute_opens", "amount", Inn.text(part));
+            request();
+            boolean isLost = random.nextBoolean();
+            inn.simulate(card, isLost ? "dispute_lost" : "dispute_won");
+            model.received -= isLost ? part : 0;
+        } else if (dice == 6) {
+            requestWhileRefundsFail();
+        } else if (dice == 7 && debits.isEmpty() && model.debt() > 0) {
+            collect(model.debt(), random.nextInt(3), inn::pay);
+        } else {
+            losesRequest = dice == 8;
+            request();
+            losesRequest = false;
+        }
+    }
+
+    private void changeTerms() {
+        model.policy = Map.of(random.nextInt(2, 5), 100, random.nextInt(2), 25 * random.nextInt(4));
+        inn.policy(model.policy);
+        for (String type : TYPES) {
+            long rate = random.nextLong(1, 30) * 1_000;
+            inn.rate(type, rate);
+            model.prices.put(type, rate + rate / 10);
+        }
+    }
+
+    private void requestWhileRefundsFail() {
+        cards.forEach(card -> inn.simulate(card, "refunds_fail"));
+        inn.ok("POST /v1/accounts/{account_id}/freeze", "ann", "direction", "credit");
+        request();
+        inn.client.node.pass(Duration.ofSeconds(10));
+        assertEquals(model.price - model.received, cents(members(inn.show()).get("balance")), "the debt to the guest");
+        cards.forEach(card -> inn.simulate(card, "refunds_succeed"));
+        inn.ok("POST /v1/accounts/{account_id}/unfreeze", "ann");
+        inn.act("refund");
+        inn.act("refund");
+    }
+
+    private void request() {
+        int dice = random.nextInt(10);
+        boolean isOn = model.today >= stay.from() && model.today <= stay.to();
+        if (dice == 0) {
+            cancel(!status.equals("booked") || random.nextInt(4) == 0);
+        } else if (dice < 3 && isOn && !status.matches("cancelled|check-out")) {
+            boolean stays = status.equals("no-show") || random.nextBoolean();
+            status = status.equals("check-in") ? "check-out" : stays ? "check-in" : "no-show";
+            send(status);
+            model.occupy(status.equals("check-in"));
+        } else if (status.matches("booked|check-in") && model.today <= stay.to()) {
+            change();
+        }
+    }
+
+    private void cancel(boolean isByHotel) {
+        String by = isByHotel ? "hotel" : "guest";
+        Object quoted = members(inn.act("cancel", "by", by, "dry_run", "true")).get("refund");
+        Object refund = send("cancel", "by", by).get("refund");
+        assertTrue(losesRequest || quoted.equals(refund), () -> "the dry run said " + quoted + ", not " + refund);
+        if (isByHotel) {
+            model.price = 0;
+        } else {
+            model.cancelByGuest();
+        }
+        model.occupy(false);
+        status = "cancelled";
+    }
+
+    private void change() {
+        int from = status.equals("check-in") || random.nextBoolean() ? stay.from() : model.today + random.nextInt(4);
+        int to = Math.max(from + 1, model.today) + random.nextInt(4);
+        Entitlement.Wanted next = new Entitlement.Wanted(TYPES.get(random.nextInt(2)), from, to, random.nextInt(1, 4));
+        boolean isWaived = random.nextInt(4) == 0;
+        Object[] fields = {
+            "change_id",
+            "c" + story.size(),
+            "room_type",
+            next.type(),
+            "check_in",
+            day(from),
+            "check_out",
+            day(to),
+            "rooms",
+            (long) next.rooms(),
+            "by",
+            isWaived ? "hotel" : "guest"
+        };
+        story.add(next.toString());
+        long rise = model.change(next, isWaived, false);
+        assertEquals(rise, cents(members(inn.act("change/simulate", fields)).get("difference")), "the policy");
+        if (rise <= 0) {
+            send("change", fields);
+        } else if (!collect(rise, random.nextInt(4), payer -> inn.act("change", Inn.before(payer, fields)))) {
+            return;
+        }
+        model.change(next, isWaived, true);
+        stay = next;
+    }
+
+    /** Pays from the account, by card, by debit, or not at all, which gives false. */
+    private boolean collect(long amount, int way, Function<Object[], Answer> request) {
+        story.add("pays " + amount + " in way " + way);
+        Object[] payer = way == 0 ? new Object[] {"account_id", "ann"} : new Object[] {"return_url", Inn.URL};
+        String card = (String) members(request.apply(payer)).get("payment_id");
+        if (way == 1) {
+            inn.charge(card);
+            cards.add(card);
+        } else if (way == 2) {
+            inn.simulate(card, "debit_starts");
+            debits.put(card, amount);
+        } else if (way == 3) {
+            inn.ok("POST /v1/payments/{payment_id}/cancel", card);
+        }
+        model.received += way < 2 ? amount : 0;
+        assertTrue(way != 3 || !(request.apply(payer) instanceof Answer.Accepted), "an unpaid change is made");
+        story.add(request.apply(payer).getClass().getSimpleName());
+        return way < 3;
+    }
+
+    private void endDebit() {
+        Map.Entry<String, Long> debit = debits.pollFirstEntry();
+        boolean succeeds = random.nextBoolean();
+        inn.simulate(debit.getKey(), succeeds ? "debit_succeeds" : "charge_fails");
+        if (succeeds) {
+            cards.add(debit.getKey());
+            model.received += debit.getValue();
+        }
+    }
+
+    /** Sends a request twice. A restore may lose the first, while the provider keeps its refunds and reports them. */
+    private Map<String, Object> send(String action, Object... fields) {
+        story.add(action);
+        byte[] backup = losesRequest ? inn.client.node.backUp() : new byte[0];
+        members(inn.act(action, fields));
+        if (losesRequest) {
+            List<Long> atProvider = cards.stream().map(this::charged).toList();
+            restores++;
+            inn.client.node.restore(backup);
+            for (int i = 0; i < cards.size(); i++) {
+                long lost = charged(cards.get(i)) - atProvider.get(i);
+                if (lost > 0) {
+                    inn.simulate(cards.get(i), "dashboard_refund", "amount", Inn.text(lost));
+                }
+            }
+        }
+        return members(inn.act(action, fields));
+    }
+
+    private long charged(String card) {
+        Map<String, Object> payment = inn.ok("GET /v1/payments/{payment_id}", card);
+        return cents(payment.get("amount")) - cents(payment.get("refunded")) - cents(payment.get("charged_back"));
+    }
+
+    private void check() {
+        model.settle();
+        long spent = Inn.MONEY
+                - inn.posted("ann")
+                + cards.stream().mapToLong(this::charged).sum();
+        assertEquals(model.received, spent, "the guest's money");
+        Map<String, Object> shown = members(inn.show());
+        assertEquals(model.price - model.received, cents(shown.get("balance")), "the balance");
+        if (status.equals("booked")) {
+            assertEquals(model.debt() > 0 ? "PENDING" : "PAID", shown.get("status"));
+        }
+        TYPES.forEach(type -> assertEquals(model.taken(type), inn.taken(type, NIGHTS), "the nights"));
+    }
+}
