@@ -98,7 +98,7 @@ sandbox:
   faults: []        # faults that the sandbox injects: slow, late, twice, reordered, silent
 
 reconciliation:
-  time: ""          # the UTC time of the nightly reconciliation of payments, such as "02:30"; empty: disabled
+  time: ""          # the UTC time of the nightly reconciliation of payments, such as "02:30"; empty: Stripe only, at 02:00
 
 metrics:
   series: 500000    # maximum active series of each tenant

@@ -16,8 +16,11 @@ class StripePeer {
     private static final String RETURN_URL = "http://127.0.0.1:9/thanks";
 
     public static void main(String[] arguments) throws Exception {
-        var stripe =
-                StripeClient.builder().setApiKey("sk_peer").setApiBase(arguments[0]).build().v1();
+        var stripe = StripeClient.builder()
+                .setApiKey("sk_peer")
+                .setApiBase(arguments[0])
+                .build()
+                .v1();
         Session open = stripe.checkout().sessions().create(session());
 
         long now = Webhook.Util.getTimeNow();
@@ -26,18 +29,21 @@ class StripePeer {
         var event = Webhook.constructEvent(arguments[2], signature, arguments[1]);
         Session paid = (Session) event.getDataObjectDeserializer().deserializeUnsafe();
 
-        stripe.refunds().create(RefundCreateParams.builder()
-                .setPaymentIntent(paid.getPaymentIntent())
-                .setAmount(1_000L)
-                .putMetadata("refund_id", "r-1")
-                .build());
-        stripe.transfers().create(TransferCreateParams.builder()
-                .setAmount(2_000L)
-                .setCurrency("usd")
-                .setDestination("acct_1")
-                .setTransferGroup("any")
-                .putMetadata("payout_id", "out-1")
-                .build());
+        stripe.refunds()
+                .create(RefundCreateParams.builder()
+                        .setPaymentIntent(paid.getPaymentIntent())
+                        .setAmount(1_000L)
+                        .putMetadata("refund_id", "r-1")
+                        .build());
+        stripe.transfers()
+                .create(TransferCreateParams.builder()
+                        .setAmount(2_000L)
+                        .setCurrency("usd")
+                        .setDestination("acct_1")
+                        .setTransferGroup("any")
+                        .putMetadata("payout_id", "out-1")
+                        .putMetadata("seller_id", "s1")
+                        .build());
         System.out.println(open.getUrl());
         System.out.println(signature);
     }
@@ -46,7 +52,8 @@ class StripePeer {
         PriceData price = PriceData.builder()
                 .setCurrency("usd")
                 .setUnitAmount(3_000L)
-                .setProductData(PriceData.ProductData.builder().setName("Order o-1").build())
+                .setProductData(
+                        PriceData.ProductData.builder().setName("Order o-1").build())
                 .build();
         return SessionCreateParams.builder()
                 .setMode(SessionCreateParams.Mode.PAYMENT)
@@ -59,7 +66,8 @@ class StripePeer {
                         .build())
                 .setSuccessUrl(RETURN_URL)
                 .setExpiresAt(0L)
-                .addLineItem(LineItem.builder().setQuantity(1L).setPriceData(price).build())
+                .addLineItem(
+                        LineItem.builder().setQuantity(1L).setPriceData(price).build())
                 .build();
     }
 }

@@ -5,7 +5,7 @@ import { count, list } from '../../core/list.js';
 import { card, counted, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
 import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
 import { TEST_CARD, disputeBadge, paymentBadge, paymentPage, retry } from './payment.js';
-import { reconciliationList, reconciliationPage, unresolved } from './reconciliations.js';
+import { entryList, reconciliationList, reconciliationPage, unresolved } from './reconciliations.js';
 import { addSeller, payoutList, sellerList, sellerPage } from './sellers.js';
 
 /**
@@ -142,6 +142,7 @@ export const payments = {
     { path: 'disputes', tab: 'Disputes', view: tab(disputeList) },
     { path: 'sellers', tab: 'Sellers', view: tab(sellerList) },
     { path: 'payouts', tab: 'Payouts', view: tab(() => payoutList()) },
+    { path: 'entries', tab: 'Entries', view: tab(entryList) },
     { path: 'reconciliations', tab: 'Reconciliations', view: tab(reconciliationList) },
     { path: 'stuck', tab: 'Stuck work', view: tab(stuckList) },
     { path: 'payments/:name', view: paymentPage },

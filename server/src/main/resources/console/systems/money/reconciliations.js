@@ -3,9 +3,9 @@ import { find, get, send, url, withQuery } from '../../core/api.js';
 import { action } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import {
-  badge, card, counted, empty, figures, heading, html, id, nothing, notice, number, source, table,
+  badge, card, counted, empty, figures, heading, html, id, nothing, number, source, table, time,
 } from '../../core/ui.js';
-import { page, to } from './common.js';
+import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -54,6 +54,25 @@ export const reconciliationList = (hasSandbox) => list({
   ],
 });
 
+/** @param {Json} entry */
+const assign = (entry) => action({
+  label: 'Assign', grant, style: 'small', about: 'Without an order or a seller, the money stays unallocated.',
+  fields: [{ name: 'order', label: 'Order', optional: true }, { name: 'seller', label: 'Seller', optional: true },
+    { name: 'reason', label: 'Reason' }],
+  run: ({ order, seller, reason }) => send('POST', '/v1/psp/entries/assign', { entry_id: entry.entry_id, reason,
+    order_id: order || undefined, seller_id: seller || undefined, accept: !order && !seller })
+    .then(() => ({ message: 'The entry is assigned.' })),
+});
+
+export const entryList = () => list({
+  path: '/v1/psp/entries', member: 'entries', filters: [statusFilter('OPEN', 'PENDING', 'MATCHED', 'ASSIGNED')],
+  none: empty('The node has read no balance transactions of Stripe.'),
+  columns: [{ label: 'Entry', cell: (row) => id(row.entry_id) }, amountColumn('Amount'), STATUS,
+    { label: 'Reference', cell: (row) => row.reference }, { label: 'Reason', cell: (row) => row.reason },
+    { label: 'Created', cell: (row) => time(row.created_at) },
+    { label: 'Action', cell: (row) => (row.status === 'OPEN' ? assign(row) : nothing) }],
+});
+
 /** @param {string} name @param {Json} mismatch */
 const resolve = (name, mismatch) => action({
   label: 'Resolve', grant, style: 'small', about: `Suggestion: ${mismatch.suggestion}`,
@@ -65,17 +84,21 @@ const resolve = (name, mismatch) => action({
 
 /** A reference names a payment, a refund, an account, a payment's dispute or nothing of ours. @param {Json} mismatch */
 const reference = ({ kind, reference: name }) => (
-  id(name, kind === 'missing-here' ? undefined : url`/console/search?q=${name.replace(/^dispute /, '')}`));
+  id(name, ['missing-here', 'open'].includes(kind)
+    ? undefined : url`/console/search?q=${name.replace(/^dispute /, '')}`));
 
 /** @type {import('../../core/router.js').View} */
 export async function reconciliationPage({ name }) {
-  const [run, mismatches] = await Promise.all([get(path(name)), get(`${path(name)}/mismatches`)]);
+  const after = new URLSearchParams(location.search).get('after') ?? '0';
+  const [run, mismatches] = await Promise.all([get(path(name)), get(`${path(name)}/mismatches`, { after })]);
+  const last = Number(after) + mismatches.length;
   return html`${heading(html`Reconciliation of ${run.date} ${stage(run)}`, { about: id(name), parents: [
     { text: 'Payments', href: '/console/payments' },
     { text: 'Reconciliations', href: '/console/payments/reconciliations' }] })}
   ${figures({ Lines: number(run.lines), Matched: number(run.matched), Mismatches: number(run.mismatches),
     Unresolved: number(mismatches.filter(isOpen).length) })}
-  ${run.mismatches > mismatches.length ? notice(`The node keeps the first ${mismatches.length} mismatches.`) : nothing}
+  ${mismatches.length > 0 && run.mismatches > last
+    ? html`<p><a href="${page.reconciliation(name)}?after=${last}">Further mismatches</a></p>` : nothing}
   ${card('Mismatches', table('Mismatches', [
     { label: 'Kind', cell: (row) => badge(row.kind, isOpen(row) ? 'bad' : '') },
     { label: 'Reference', cell: reference },

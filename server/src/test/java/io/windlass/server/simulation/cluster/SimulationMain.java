@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.features.payment.PaymentRun;
+import io.windlass.features.payment.RestoreRun;
 import io.windlass.server.simulation.Simulation;
 import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
@@ -47,6 +48,6 @@ public final class SimulationMain {
 
     private static Result payments(long seed) {
         PaymentRun.Summary run = PaymentRun.of(seed);
-        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
+        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure().or(() -> RestoreRun.of(seed)));
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.server.simulation.payment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.payment.PaymentRun;
+import io.windlass.features.payment.RestoreRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.simulation.harness.SourceMutant;
 import io.windlass.server.simulation.hotel.HotelSimulation;
@@ -206,9 +207,9 @@ class BookingMutantsTest {
                         .tryingFirst(1_026),
                 bug(
                         "a balance transaction is booked in each round",
-                        "payment/reports/BalanceEntries",
-                        "payment.isPresent() || isForeign || !isOfIntent",
-                        "!isOfIntent",
+                        "payment/reports/Matching",
+                        "state.entries.put(after);",
+                        "",
                         ""),
                 bug(
                         "test money stays in the plain accounts",
@@ -216,6 +217,33 @@ class BookingMutantsTest {
                         "!payment.isBooked() || from.equals(to)",
                         "true",
                         "the ledger differs"));
+    }
+
+    /** Payments at Stripe with restores. */
+    public static final class Restores implements LongFunction<Optional<String>> {
+        @Override
+        public Optional<String> apply(long seed) {
+            return RestoreRun.of(seed);
+        }
+    }
+
+    @TestFactory
+    @Tag("planted-bugs")
+    Stream<DynamicTest> plantedBugsAfterARestore() {
+        return find(
+                Restores.class,
+                bug(
+                        "requests do not wait for the feed",
+                        "payment/stripe/StripeCalls",
+                        "!one.isCaughtUp()",
+                        "false",
+                        "twice"),
+                bug(
+                        "a lost payout leaves the next one its cover",
+                        "payment/payouts/Payouts",
+                        "state.books.claim(new Seller.Id(id.tenant(), sellerId), psp, moment);",
+                        "",
+                        "paid twice"));
     }
 
     private static Bug bug(String name, String type, String before, String after, String failure) {

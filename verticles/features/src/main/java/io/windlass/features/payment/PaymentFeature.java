@@ -24,6 +24,8 @@ import io.windlass.features.payment.reconciliation.Upload;
 import io.windlass.features.payment.refunds.RefundCommand;
 import io.windlass.features.payment.refunds.RefundEvent;
 import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.reports.EntryCommand;
+import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.reports.ReportEvent;
 import io.windlass.features.payment.reports.StripeCommand;
@@ -88,6 +90,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                                     RunCommand.class,
                                     ModeCommand.class,
                                     ReportCommand.class,
+                                    EntryCommand.class,
                                     FaultCommand.class,
                                     Serials.TimeSerials.class,
                                     SettleTransfer.class)
@@ -111,6 +114,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                             RunEvent.class,
                             ModeEvent.class,
                             ReportEvent.class,
+                            EntryEvent.class,
                             FaultEvent.class,
                             Serials.SerialsTimed.class,
                             TransferSettled.class)
@@ -225,8 +229,9 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                 .due(0, deadlines, DUE_MAX)
                 .forEach(one ->
                         due.add(new ProviderCommand.LookUp(one.id(), one.retry().attempts())));
-        committed.payoutsByTime.due(deadlines, DUE_MAX).stream()
+        committed.payoutsByTime.due(deadlines, Integer.MAX_VALUE).stream()
                 .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, deadlines.nowNanos()))
+                .limit(DUE_MAX)
                 .forEach(one -> due.add(new PayoutCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
@@ -235,7 +240,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                         new PostingCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
-        due.addAll(new StripeCalls(committed, settings, deadlines).failures());
+        due.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));
         due.addAll(committed.archive().due(deadlines));
         return due;
@@ -256,7 +261,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
         List<Effect<Payments>> effects = new ArrayList<>(new PaymentEffects(committed, settings, deadlines).all());
         effects.addAll(RiskCalls.effects(committed, deadlines));
         effects.addAll(new ReconciliationSteps(committed, deadlines).effects());
-        effects.addAll(new StripeCalls(committed, settings, deadlines).effects());
+        effects.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).effects());
         return effects;
     }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Ledger;
+import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.JsonMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +88,11 @@ class BalanceEntriesTest {
                 entry("txn_1", "charge", 900, charge));
 
         read(page);
-        assertEquals(-95, unallocated());
+        assertEquals(5, unallocated());
+        assertHas(
+                shop.answer("feed", StripeModel.ok(Map.of("data", List.of(charge))))
+                        .url(),
+                "sessions?payment_intent=pi_2");
         shop.answer("feed", StripeModel.ok(Map.of("data", page)));
         assertEquals(5, unallocated());
         read(List.of(entry("txn_5", "refund", -100, refund)));
@@ -111,14 +117,155 @@ class BalanceEntriesTest {
                 Map.of("payout_id", "out-1"));
 
         read(List.of(entry("txn_2", "transfer_refund", 1_000, transfer), entry("txn_1", "transfer", -2_700, transfer)));
-        assertHas(shop.balance(), "'payable':'0.00'");
-        assertEquals(1_000, unallocated());
-        read(List.of(entry("txn_3", "transfer_refund", 1_700, transfer)));
+        assertHas(shop.balance(), "'payable':'10.00'");
+        assertEquals(0, unallocated());
+        read(List.of(entry("txn_3", "transfer_reversal", 1_700, Map.of("id", "trr_1", "transfer", "tr_1"))));
+        assertHas(shop.answer("feed", StripeModel.ok(transfer)).url(), "/v1/transfers/tr_1");
 
         assertHas(shop.balance(), "'payable':'27.00'");
         assertHas(shop.call("GET /v1/payouts"), "FAILED");
         assertEquals(0, unallocated());
         shop.book();
         assertHas(shop.call("GET /v1/audit/payments"), "'mismatches':0");
+    }
+
+    private void payOut() {
+        shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00");
+        shop.book();
+    }
+
+    private String payouts() {
+        shop.pass(Duration.ofSeconds(5));
+        return shop.call("GET /v1/payouts");
+    }
+
+    private String assign(String member, Object value) {
+        return shop.call("POST /v1/psp/entries/assign", "entry_id", "txn_1", member, value, "reason", "checked");
+    }
+
+    private static CallResult error(int status, String code) {
+        return CallResult.of(
+                status, new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error", "code", code))));
+    }
+
+    @Test
+    void aTransferFromTheDashboardHoldsPayoutsUntilItIsAssigned() {
+        payOut();
+        read(List.of(entry("txn_1", "transfer", -2_000, Map.of("id", "tr_9", "destination", "acct_1"))));
+        assertHas(payouts(), "held by an open entry");
+        assertHas(shop.call("GET /v1/psp"), "'open_entries':1");
+        assertHas(shop.call("GET /v1/psp/entries", "status", "OPEN"), "'entry_id':'txn_1'", "'amount':'-20.00'");
+        assertHas(assign("seller_id", "s9"), "seller-not-found");
+        assertHas(assign("seller_id", "s1"), "ASSIGNED");
+        assertHas(assign("seller_id", "s1"), "ASSIGNED");
+        assertHas(assign("accept", true), "entry-not-open");
+        assertHas(payouts(), "FAILED", "'payout_id':'tr_9'");
+        assertHas(shop.balance(), "'payable':'7.00','paid_out':'20.00'");
+        assertEquals(0, unallocated());
+    }
+
+    @Test
+    void anOrderBearsTheEntryThatIsAssignedToIt() {
+        read(List.of(entry("txn_1", "other_adjustment", -1_000, Map.of())));
+        assertHas(assign("order_id", "o-1"), "ASSIGNED");
+        assertHas(shop.balance(), "'payable':'18.00'");
+        shop.book();
+        assertEquals(-2_000, shop.node.posted("provider:USD"));
+        assertHas(shop.call("GET /v1/audit/payments"), "'mismatches':0");
+    }
+
+    @Test
+    void aPayoutWaitsWhileTheKeyMayNotReadTheEntries() {
+        payOut();
+        shop.answer("feed", error(403, "permission"));
+        assertHas(payouts(), "PROCESSING", "balance transactions: status 403");
+    }
+
+    @Test
+    void anEarlyPayoutIsSentAgainUnderANewKey() {
+        payOut();
+        read(List.of());
+        payouts();
+        HttpCall first = shop.answer("transfer", error(400, "balance_insufficient"));
+        assertHas(payouts(), "PROCESSING", "balance_insufficient");
+        shop.pass(Duration.ofHours(1));
+        HttpCall second = shop.answer("transfer", StripeModel.ok(Map.of("id", "tr_1")));
+        assertEquals(
+                first.headers().get("Idempotency-Key") + "-1", second.headers().get("Idempotency-Key"));
+        assertHas(payouts(), "PAID");
+    }
+
+    @Test
+    void aKeyOfAnotherAccountMovesNoMoney() {
+        Shop own = new Shop(Shop.STRIPE);
+        own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_a");
+        own.open("p-1", "o-1");
+        own.answer("feed", StripeModel.ok(Map.of("data", List.of(entry("txn_1", "fee", -5, Map.of())))));
+        own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_b");
+        assertHas(own.answer("feed", error(404, "resource_missing")).url(), "/txn_1");
+        assertEquals(
+                0,
+                own.pass(Duration.ofMinutes(1)).stream()
+                        .filter(one -> one.id().startsWith("session"))
+                        .count());
+        assertHas(own.show("p-1"), "another Stripe account");
+        own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_c");
+        own.answer("feed", StripeModel.ok(Map.of("id", "txn_1")));
+        own.answer("feed", StripeModel.ok(Map.of("data", List.of())));
+        assertEquals(
+                "POST",
+                own.answer("session", StripeModel.ok(Map.of("id", "cs_1"))).method());
+    }
+
+    @Test
+    void aRefusedKeyFailsAPaymentOnlyWhenItsPageExpires() {
+        shop.open("p-2", "o-2");
+        shop.answer("session", error(401, "key"));
+        assertHas(shop.show("p-2"), "REQUIRES_ACTION", "status 401");
+        shop.pass(Duration.ofHours(1));
+        shop.answer("session", error(401, "key"));
+        assertHas(shop.show("p-2"), "FAILED");
+    }
+
+    @Test
+    void aChargeBelowTheMinimumIsRefused() {
+        assertHas(
+                shop.call(
+                        "POST /v1/payments",
+                        "payment_id",
+                        "p-2",
+                        "buyer",
+                        "u1",
+                        "return_url",
+                        "http://127.0.0.1/",
+                        "orders",
+                        List.of(Map.of("order_id", "o-2", "seller_id", "s1", "amount", "0.30", "currency", "USD"))),
+                "amount-too-small");
+    }
+
+    @Test
+    void aDisputeShowsItsDeadlineForEvidence() {
+        Map<String, Object> dispute = Map.of(
+                "id",
+                "dp_1",
+                "payment_intent",
+                "pi_1",
+                "amount",
+                3_000L,
+                "status",
+                "needs_response",
+                "evidence_details",
+                Map.of("due_by", 1_800_086_400L));
+        read(List.of(entry("txn_1", "dispute", -3_000, dispute)));
+        shop.answer("dispute", StripeModel.ok(dispute));
+        assertHas(shop.call("GET /v1/disputes"), "'evidence_due_at':'2027-01-16T08:00");
+    }
+
+    @Test
+    void anOpeningBalanceReplacesTheOneBefore() {
+        shop.call("POST /v1/psp/opening-balance", "amount", "-5.00", "currency", "USD");
+        shop.call("POST /v1/psp/opening-balance", "amount", "100.00", "currency", "USD");
+        shop.book();
+        assertEquals(-13_000, shop.node.posted("provider:USD"));
     }
 }

@@ -21,6 +21,7 @@ import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -39,6 +40,7 @@ public final class MoneyPartition {
     private final Tables tables;
     private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
+    private final List<Consumer<MoneyPartition>> replays = new ArrayList<>();
     private int committedCount;
     private long nowNanos = START_NANOS;
 
@@ -77,11 +79,16 @@ public final class MoneyPartition {
                 return answered::answer;
             }
             List<Event<S>> events = ((Outcome.Logged<S>) outcome).events();
-            for (Event<S> event : events) {
-                log.add(event);
-                event.evolve(decided, moment(log.size()));
-            }
+            events.forEach(event -> apply(event, moment(log.size() + 1)));
             return () -> events.get(events.size() - 1).answer(decided, moment(log.size()));
+        }
+
+        @SuppressWarnings("unchecked")
+        private void apply(Event<?> event, Moment moment) {
+            log.add(event);
+            replays.add(
+                    other -> (feature instanceof PaymentFeature ? other.payments : other.wallet).apply(event, moment));
+            ((Event<S>) event).evolve(decided, moment);
         }
 
         /** Runs a reader of committed rows, also of those in files. */
@@ -126,8 +133,18 @@ public final class MoneyPartition {
         }
     }
 
+    /** A partition at the same time that has only the first {@code events} of the log. */
+    MoneyPartition restored(PaymentFeature feature, int events) {
+        MoneyPartition other = new MoneyPartition(feature);
+        replays.subList(other.log.size(), events).forEach(replay -> replay.accept(other));
+        other.nowNanos = nowNanos;
+        other.commit();
+        return other;
+    }
+
     void kill() {
         tables.drop();
+        replays.subList(committedCount, log.size()).clear();
         log.subList(committedCount, log.size()).clear();
     }
 

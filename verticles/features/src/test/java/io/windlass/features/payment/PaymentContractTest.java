@@ -27,7 +27,8 @@ class PaymentContractTest {
     private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
 
     /** These need an answer of Stripe or an id of the provider; the tests of both have them. */
-    private static final String MET_ELSEWHERE = ".*(last_result|retry_at|webhook_url|dispute_id. DONE)";
+    private static final String MET_ELSEWHERE =
+            ".*(last_result|retry_at|webhook_url|evidence_due_at|entries/assign DONE|dispute_id. DONE)";
 
     private final PaymentFeature feature = new PaymentFeature(PaymentSettings.none(), 0);
 

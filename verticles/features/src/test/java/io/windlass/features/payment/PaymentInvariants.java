@@ -47,7 +47,7 @@ final class PaymentInvariants {
     void checkLedger() {
         assertEquals(
                 Answer.done(new LedgerAudit.Findings(0, List.of())),
-                node.survey(new LedgerAudit(0)),
+                node.survey(new LedgerAudit(0, 0)),
                 "the ledger differs from the payments");
     }
 

@@ -31,4 +31,11 @@ class PaymentPropertyTest {
             assertEquals(Optional.empty(), PaymentRun.of(seed * RUNS + i).failure());
         }
     }
+
+    @Seeds(20)
+    void nobodyIsPaidOrChargedTwiceAfterARestore(long seed) {
+        for (int i = 0; i < RUNS; i++) {
+            assertEquals(Optional.empty(), RestoreRun.of(seed * RUNS + i));
+        }
+    }
 }

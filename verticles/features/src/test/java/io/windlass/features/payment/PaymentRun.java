@@ -8,14 +8,17 @@ import io.windlass.features.payment.payouts.PayoutCommand;
 import io.windlass.features.payment.payouts.PayoutEvent;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.refunds.RefundOrder;
-import io.windlass.features.payment.reports.ReportEvent;
+import io.windlass.features.payment.reports.EntryCommand;
+import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.sandbox.Card;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.Happening;
 import io.windlass.features.payment.sandbox.PaymentEffects;
 import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.sellers.SellerCommand;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
@@ -25,7 +28,6 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
@@ -245,7 +247,7 @@ public final class PaymentRun {
             }
             incoming.add(notice(call));
         }
-        return CallResult.of(200, JsonMembers.NONE);
+        return StripeModel.ok(Map.of("mismatches", 0L));
     }
 
     private static ProviderCommand.TakeNotice notice(HttpCall call) {
@@ -285,6 +287,9 @@ public final class PaymentRun {
     private void settle() {
         node.kill();
         stripe.recover();
+        // Nightly runs would never let the node rest.
+        submit(new RunCommand.StartNight(0, new UtcDay(100_000)));
+        node.commit();
         outage();
         int quiet = 0;
         for (int round = 0; quiet < 3; round++) {
@@ -320,11 +325,14 @@ public final class PaymentRun {
     }
 
     private static boolean isIdle(Event<?> event) {
-        return event instanceof ReportEvent.FeedPageNoted page
+        return event instanceof EntryEvent.EntriesNoted page
                 && page.cause().entries().isEmpty();
     }
 
     private void repeatStuck() {
+        RestoreRun.openEntries(node)
+                .forEach(one -> submit(
+                        new EntryCommand.AssignEntry(one.id(), Optional.empty(), Optional.empty(), true, "our loss")));
         var found = (Finding.Found<Payments>) node.payments.read(
                 () -> new ListStuck(0, 1_000, Optional.empty()).ask(node.payments.committed, node.committedMoment()));
         var stuck = (ListStuck.Stuck) ((Answer.Accepted) found.answer()).document();

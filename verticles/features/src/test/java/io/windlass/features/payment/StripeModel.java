@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -67,6 +68,7 @@ public final class StripeModel {
                     "payment_intent",
                     Map.of("status", "processing", "amount", session.get("amount"), "session", sessionId));
             intent.put("payment_intent", intent.get("id"));
+            intent.put("metadata", session.get("metadata"));
             session.put("payment_intent", intent.get("id"));
             enter("charge", intent, 1, 31);
             if (random.nextInt(4) > 0) {
@@ -110,11 +112,15 @@ public final class StripeModel {
 
     /** Ends all errors, and all that is pending. */
     void recover() {
+        recover(random::nextBoolean);
+    }
+
+    void recover(BooleanSupplier isGood) {
         isWell = true;
         List.copyOf(objects.values()).stream()
                 .filter(one ->
                         List.of("processing", "pending", "needs_response").contains(one.get("status")))
-                .forEach(one -> advance(one, random.nextBoolean()));
+                .forEach(one -> advance(one, isGood.getAsBoolean()));
     }
 
     private void advance(Map<String, Object> object, boolean isGood) {
@@ -156,7 +162,7 @@ public final class StripeModel {
         webhooks.add(new Webhook(type, Map.copyOf(object)));
     }
 
-    private void enter(String category, Map<String, Object> source, int sign, long fee) {
+    void enter(String category, Map<String, Object> source, int sign, long fee) {
         entries.add(
                 0,
                 Map.of(
@@ -213,7 +219,7 @@ public final class StripeModel {
         return (String) objects.get(id).get("status");
     }
 
-    private long sum(String member, Object value) {
+    long sum(String member, Object value) {
         return entries.stream()
                 .filter(one -> value.equals(((Map<?, ?>) one.get("source")).get(member)))
                 .mapToLong(one -> (Long) one.get("amount"))
@@ -241,6 +247,9 @@ public final class StripeModel {
                     .toList();
             int limit = Integer.parseInt(query.get("limit"));
             return ok(Map.of("data", rest.stream().limit(limit).toList(), "has_more", rest.size() > limit));
+        }
+        if (last.equals("sessions")) {
+            return ok(Map.of("data", find("checkout.session", "payment_intent", query.get("payment_intent"))));
         }
         String filter = last.equals("refunds") ? "payment_intent" : "transfer_group";
         return ok(Map.of(
@@ -280,7 +289,7 @@ public final class StripeModel {
         return ok(create("checkout.session", fields));
     }
 
-    private CallResult refund(Map<String, Object> fields) {
+    CallResult refund(Map<String, Object> fields) {
         if (sum("payment_intent", fields.get("payment_intent")) < (Long) fields.get("amount")) {
             return invalid();
         }
@@ -293,7 +302,7 @@ public final class StripeModel {
         return ok(refund);
     }
 
-    private Map<String, Object> create(String kind, Map<String, Object> fields) {
+    Map<String, Object> create(String kind, Map<String, Object> fields) {
         Map<String, Object> object = new HashMap<>(fields);
         object.putAll(Map.of("id", "id" + objects.size(), "object", kind, "currency", "usd"));
         objects.put((String) object.get("id"), object);
@@ -308,7 +317,7 @@ public final class StripeModel {
         return session;
     }
 
-    private List<Map<String, Object>> find(String kind, String name, Object value) {
+    List<Map<String, Object>> find(String kind, String name, Object value) {
         return objects.values().stream()
                 .filter(one -> kind.equals(one.get("object")) && value.equals(one.get(name)))
                 .toList();

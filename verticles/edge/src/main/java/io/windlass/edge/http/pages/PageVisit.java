@@ -104,4 +104,9 @@ record PageVisit(PageHead head, byte[] body, Published published, boolean isRela
     public <T extends SharedTable> T shared(Class<T> type) {
         return published.shared(type);
     }
+
+    @Override
+    public boolean writes(int format) {
+        return published.writes(format);
+    }
 }

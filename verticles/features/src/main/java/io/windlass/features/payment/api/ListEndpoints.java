@@ -6,6 +6,7 @@ import io.windlass.features.payment.queries.ListPayments;
 import io.windlass.features.payment.queries.ListWalk;
 import io.windlass.features.payment.queries.Listing;
 import io.windlass.features.payment.refunds.ListRefunds;
+import io.windlass.features.payment.reports.ListProviderEntries;
 import io.windlass.features.payment.sellers.ListSellers;
 import io.windlass.features.payment.sellers.SellerStatement;
 import io.windlass.features.payment.state.Payments;
@@ -37,6 +38,12 @@ final class ListEndpoints {
                     "Lists the orders that make up a seller's balance",
                     SellerStatement.class,
                     SellerStatement.OrderLines.class),
+            walks(
+                    737,
+                    "/v1/psp/entries",
+                    "Lists the provider's entries, newest first",
+                    ListProviderEntries.class,
+                    ListProviderEntries.ProviderEntryList.class),
             sellers("/v1/sellers"));
 
     private ListEndpoints() {}

@@ -7,6 +7,7 @@ import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.StripeAccount;
 import io.windlass.features.payment.queries.Home;
 import io.windlass.features.payment.queries.ProviderView;
+import io.windlass.features.payment.reports.EntryCommand;
 import io.windlass.features.payment.risk.RiskCommand;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.state.Order;
@@ -24,11 +25,13 @@ import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Command;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -158,6 +161,29 @@ final class NewRequests {
                     max = 250,
                     pattern = "^whsec_[A-Za-z0-9_+/=]+$")
             Optional<String> webhookSecret) {}
+
+    /** A request to set the balance that the provider had before the first payment. */
+    record OpeningBalance(
+            @Tenant int tenant,
+
+            @Property(
+                    value = "The balance; may be negative.",
+                    example = "250.00",
+                    max = 20,
+                    pattern = "^-?[0-9]{1,12}([.][0-9]{1,4})?$")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency) {
+        Read<Command<Payments>> command(Request request, PaymentSettings settings) {
+            return Denomination.of(request, "currency", currency)
+                    .then(money -> money.units("amount", amount.replace("-", ""))
+                            .then(units -> units > Seller.AMOUNT_MAX
+                                    ? Read.bad(FieldType.INVALID_FIELD, "amount", "amount is too large")
+                                    : Read.good(new EntryCommand.SetOpeningBalance(
+                                            tenant, settings.psp(), money, amount.startsWith("-") ? -units : units))));
+        }
+    }
 
     /** A request to pay a seller. */
     record NewPayout(

@@ -19,6 +19,7 @@ import io.windlass.features.payment.reconciliation.BookQuestion;
 import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.reports.EntryCommand;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
@@ -28,6 +29,7 @@ import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
@@ -75,6 +77,8 @@ public final class PaymentEndpoints {
                     .asks(PaymentQuestion.ShowDispute.class, Dispute.Shown.class),
             get(728, "/v1/psp", READ, "Shows the payment provider and its mode")
                     .asks(PaymentQuestion.ShowProvider.class, ProviderView.class),
+            post(740, "/v1/psp/entries/assign", OPERATE, "Assigns an open entry to an order or a seller")
+                    .submits(EntryCommand.AssignEntry.class, ProviderEntry.Shown.class),
             RecordEndpoint.delete(730, STRIPE, OPERATE, "Returns the tenant to the node's provider")
                     .submits(ModeCommand.RemoveStripeAccount.class, ProviderView.class),
             get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
@@ -112,6 +116,11 @@ public final class PaymentEndpoints {
                         closing(733, "/close", "Refuses new payments to a seller", true),
                         closing(734, "/reopen", "Accepts payments to a seller again", false),
                         NewRequests.putStripeAccount(STRIPE),
+                        post(743, "/v1/psp/opening-balance", OPERATE, "Sets the opening balance at the provider")
+                                .submits(
+                                        NewRequests.OpeningBalance.class,
+                                        ProviderView.class,
+                                        (made, request) -> made.command(request, settings)),
                         NewRequests.payOut(PAYOUTS, settings),
                         CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
                         NewRequests.openPayment(PAYMENTS, settings)),

@@ -97,7 +97,11 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         private Outcome<Payments> checkRisk(Payments state, Moment moment, Optional<Seller> added) {
             Denomination money = added.map(Seller::money).orElseGet(() -> money(state));
-            Optional<String> rule = state.risks.brokenRule(made(money, moment));
+            Payment payment = made(money, moment);
+            if (psp().isBelowMinimum(money.code(), payment.amount())) {
+                return Outcome.refused(PaymentRejection.AMOUNT_TOO_SMALL);
+            }
+            Optional<String> rule = state.risks.brokenRule(payment);
             return rule.isEmpty()
                     ? opened(state)
                     : Outcome.answered(

@@ -39,7 +39,8 @@ public record Disputes(Payments state, Moment moment) {
                 report.reason(),
                 0,
                 moment.sequence(),
-                Retry.now(moment.timeNanos())));
+                Retry.now(moment.timeNanos()),
+                0));
         Status status = report.disputeStatus();
         long amount = before.status().isChargeback() || report.amount() == 0 ? before.amount() : report.amount();
         Dispute after = new Dispute(
@@ -50,7 +51,8 @@ public record Disputes(Payments state, Moment moment) {
                 before.reason(),
                 before.fee(),
                 before.sequence(),
-                before.retry());
+                before.retry(),
+                before.evidenceDueNanos());
         state.disputes.put(after.polled(state, moment));
         if (status.isChargeback() && !before.status().isChargeback()) {
             book(payment, SettlementItem.Kind.REFUND, Dispute.WITHDRAWN, amount);

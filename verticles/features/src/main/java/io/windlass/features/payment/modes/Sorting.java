@@ -4,6 +4,7 @@ import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.TenantBooks;
+import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentStanding;
@@ -200,6 +201,11 @@ public record Sorting(Payments state, Moment moment) {
         if (to.isApart() != total.isApart()) {
             state.books.totals.put(new ProviderTotal(total.id(), to.isApart(), total.money(), total.balance()));
             state.ledger.move(Position.of(total), to, Purpose.of(MOVED), moment);
+            if (total.id().account().startsWith(Ledger.PAYABLE)) {
+                String sellerId = total.id().account().substring(Ledger.PAYABLE.length());
+                state.books.credit(total.accounts(), sellerId, 0, -total.balance(), 0);
+                state.books.credit(to, sellerId, 0, total.balance(), 0);
+            }
         }
     }
 }

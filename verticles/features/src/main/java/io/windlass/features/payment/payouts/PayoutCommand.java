@@ -130,13 +130,22 @@ public sealed interface PayoutCommand extends PaymentCommand {
     /** Records Stripe's answer about the transfer of a payout. */
     @Message(value = 0x0718, format = 2)
     record NotePayout(Payout.Id id, int attempt, StripeAnswer answer) implements PayoutCommand {
+        /** The hours that a payout waits for available funds. */
+        private static final int DEFERRALS_MAX = 14 * 24;
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isAwaited = state.transfers
-                    .find(id)
-                    .filter(transfer -> transfer.retry().attempts() == attempt)
-                    .isPresent();
-            return isAwaited ? Outcome.logged(new PayoutEvent.PayoutNoted(this)) : PaymentCommand.nothing();
+            Optional<StripeTransfer> awaited =
+                    state.transfers.find(id).filter(transfer -> transfer.retry().attempts() == attempt);
+            if (awaited.isEmpty()) {
+                return PaymentCommand.nothing();
+            }
+            PayoutEvent noted = new PayoutEvent.PayoutNoted(this);
+            return answer.isRefused()
+                            && answer.result().endsWith("balance_insufficient")
+                            && awaited.get().deferrals() < DEFERRALS_MAX
+                    ? Outcome.preferring(new PayoutEvent.PayoutDeferred(this), noted)
+                    : Outcome.logged(noted);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.payouts;
 
+import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -58,7 +59,7 @@ public sealed interface PayoutEvent extends PaymentEvent {
     record PayoutStopped(PayoutCommand.EndPayout cause) implements PayoutEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            new Payouts(state, moment).stop(cause.id());
+            new Payouts(state, moment).stop(cause.id(), "the provider has taken the money back meanwhile");
         }
     }
 
@@ -77,7 +78,9 @@ public sealed interface PayoutEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.payouts.put(state.payouts.find(cause.id()).orElseThrow().unscheduled(Payout.Status.PROCESSING));
-            state.transfers.put(state.transfers.find(cause.id()).orElseThrow().with(Retry.now(moment.timeNanos()), ""));
+            StripeTransfer transfer = state.transfers.find(cause.id()).orElseThrow();
+            long now = moment.timeNanos();
+            state.transfers.put(transfer.with(new Retry(transfer.retry().attempts(), now, now), ""));
         }
     }
 
@@ -97,6 +100,29 @@ public sealed interface PayoutEvent extends PaymentEvent {
                 state.transfers.put(
                         transfer.with(transfer.after(answer.isAbsent(), moment.timeNanos()), answer.result()));
             }
+        }
+    }
+
+    /** Stripe lacks the available funds for a transfer, so its payout waits for an hour. */
+    @Message(value = 0x07D6, format = 4)
+    record PayoutDeferred(PayoutCommand.NotePayout cause) implements PayoutEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            StripeTransfer transfer = state.transfers.find(cause.id()).orElseThrow();
+            Payout payout = state.payouts.find(cause.id()).orElseThrow();
+            state.transfers.put(new StripeTransfer(
+                    cause.id(),
+                    transfer.destination(),
+                    transfer.retry().done(),
+                    cause.answer().result(),
+                    transfer.deferrals() + 1));
+            state.payouts.put(new Payout(
+                    cause.id(),
+                    payout.sellerId(),
+                    payout.amount(),
+                    payout.status(),
+                    moment.timeNanos() + StripeRequest.LATE_PAUSE_NANOS,
+                    payout.sequence()));
         }
     }
 

@@ -34,7 +34,7 @@ public record Payouts(Payments state, Moment moment) {
         String destination = StripeTransfer.destination(state, seller.id());
         if (isStripe && !destination.isEmpty()) {
             Retry notYet = new Retry(0, moment.timeNanos(), Retry.NEVER);
-            state.transfers.put(new StripeTransfer(payout.id(), destination, notYet, ""));
+            state.transfers.put(new StripeTransfer(payout.id(), destination, notYet, "", 0));
             state.stripe.wake(new StripeFeed.Id(accounts.tenant(), accounts.psp()), 0, moment);
         }
         entry(payout, "payout")
@@ -78,10 +78,17 @@ public record Payouts(Payments state, Moment moment) {
         }
     }
 
+    /** Begins a payout whose transfer Stripe has made already. The seller's waiting payouts may lose their cover. */
+    public void adopt(Payout.Id id, String sellerId, long amount, Psp psp) {
+        place(id, psp, false);
+        begin(new Payout(id, sellerId, amount, Payout.Status.PROCESSING, Retry.NEVER, moment.sequence()), false);
+        state.books.claim(new Seller.Id(id.tenant(), sellerId), psp, moment);
+    }
+
     /** Fails a payout before its money leaves. */
-    public void stop(Payout.Id id) {
+    public void stop(Payout.Id id, String reason) {
         PayoutStanding standing = state.books.standing(id);
-        state.books.payouts.put(standing.with(standing.transfer(), "the provider has taken the money back meanwhile"));
+        state.books.payouts.put(standing.with(standing.transfer(), reason));
         if (state.transfers.contains(id)) {
             state.transfers.remove(id);
         }

@@ -3,6 +3,7 @@ package io.windlass.features.payment.provider;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.StoredCode;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,27 @@ public enum Psp implements StoredCode {
     STRIPE_LIVE(4),
     /** The tenant's own account at Stripe. */
     OWN_LIVE(5);
+
+    /** Minor units, see <a href="https://docs.stripe.com/currencies">Minimum charge amounts</a>. */
+    private static final Map<String, Integer> MINIMUMS = Map.of(
+            "GBP",
+            30,
+            "AUD BRL CAD CHF EUR INR JPY NZD SGD USD",
+            50,
+            "AED MYR PLN RON",
+            200,
+            "DKK",
+            250,
+            "NOK SEK",
+            300,
+            "HKD",
+            400,
+            "MXN THB",
+            1_000,
+            "CZK",
+            1_500,
+            "HUF",
+            17_500);
 
     private final int code;
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -69,6 +91,13 @@ public enum Psp implements StoredCode {
     /** Whether the account belongs to the tenant. */
     public boolean isOwn() {
         return this == OWN_TEST || this == OWN_LIVE;
+    }
+
+    /** Whether the provider is known to refuse so small a charge. */
+    public boolean isBelowMinimum(String currency, long units) {
+        return isStripe()
+                && MINIMUMS.entrySet().stream()
+                        .anyMatch(one -> units < one.getValue() && one.getKey().contains(currency));
     }
 
     public boolean isLive() {

@@ -67,7 +67,7 @@ public record StripeFeed(
         /** The answer was too large to read. */
         @Code(3)
         TOO_LARGE,
-        /** Stripe does not let this key read the list. */
+        /** The API has no such list. */
         @Code(4)
         REFUSED,
         /** The request is repeated. */
@@ -173,5 +173,17 @@ public record StripeFeed(
                 ending == Ending.FAILED ? failures + 1 : 0,
                 new Retry(retry.attempts() + 1, retry.firstNanos(), now + pause),
                 reading.result);
+    }
+
+    /** A copy that asks for its page at once, after an answer that has not moved it on. */
+    public StripeFeed repeated(Moment moment) {
+        return new StripeFeed(
+                id,
+                round,
+                wishes,
+                readSequence,
+                0,
+                new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos()),
+                "");
     }
 }

@@ -32,7 +32,7 @@ public interface StripeRequest {
 
     /** Whether the last answer was an error of Stripe's, which the same key would only repeat. */
     default boolean hasErred() {
-        return result().startsWith("status 5");
+        return result().startsWith("status 5") || result().endsWith("idempotency_error");
     }
 
     /** The schedule after a failed attempt. It starts anew if a look-up found nothing at Stripe. */

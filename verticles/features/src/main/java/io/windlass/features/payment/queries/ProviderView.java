@@ -23,7 +23,10 @@ public record ProviderView(
         boolean hasWebhookSecret,
 
         @Property(value = "The reason why the balance transactions cannot be read.", example = "status 403")
-        Optional<String> lastResult)
+        Optional<String> lastResult,
+
+        @Property(value = "The number of open entries.", example = "0")
+        long openEntries)
         implements RecordDocument {
     /** The path of Stripe's webhooks; that for a tenant's own account ends with its number. */
     public static final String WEBHOOKS = "/v1/psp/stripe/webhooks";
@@ -44,6 +47,7 @@ public record ProviderView(
                         .feeds
                         .find(new StripeFeed.Id(tenant, psp))
                         .map(StripeFeed::result)
-                        .filter(text -> !text.isEmpty()));
+                        .filter(text -> !text.isEmpty()),
+                state.entries.openCount(new StripeFeed.Id(tenant, psp)));
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -38,6 +39,31 @@ public sealed interface BookCommand extends PaymentCommand {
         }
     }
 
+    /**
+     * Stores further mismatches of a file, or a page of a run's audit.
+     *
+     * @param offset the number of those that came before
+     */
+    @Message(value = 0x074C, format = 4)
+    record AddMismatches(Reconciliation.Id id, long offset, List<Mismatch> found) implements BookCommand, AddsRows {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            boolean isNext = state.reconciliations
+                    .all
+                    .find(id)
+                    .filter(run -> offset
+                            == (run.auditOffset() >= 0
+                                    ? run.auditOffset()
+                                    : state.reconciliations
+                                            .kept
+                                            .find(id)
+                                            .orElseThrow()
+                                            .count()))
+                    .isPresent();
+            return isNext ? Outcome.logged(new BookEvent.MismatchesAdded(this)) : PaymentCommand.nothing();
+        }
+    }
+
     /** Resolves a mismatch. */
     @Message(value = 0x0711, format = 2)
     record Resolve(
@@ -58,7 +84,19 @@ public sealed interface BookCommand extends PaymentCommand {
                         new BookEvent.Resolution(id, found.get().resolution()));
             }
             if (action == Mismatch.Action.ACCEPT) {
-                return Outcome.logged(new BookEvent.Resolved(this));
+                return new Outcome.Logged<Payments>(List.of(new BookEvent.Resolved(this)))
+                        .preferablyWith(new BookEvent.MismatchAccepted(this));
+            }
+            if (found.get().kind() == Mismatch.Kind.OPEN
+                    && state.entries
+                            .all
+                            .find(new ProviderEntry.Id(id.tenant(), found.get().reference()))
+                            .orElseThrow()
+                            .isOpen()) {
+                return Outcome.refused(PaymentRejection.ENTRY_OPEN);
+            }
+            if (Corrections.isForProvider(state, found.get())) {
+                return Outcome.preferring(new BookEvent.MismatchReferred(this), new BookEvent.EntryCorrected(this));
             }
             return Correction.refusal(state, found.get())
                     .map(Outcome::<Payments>refused)

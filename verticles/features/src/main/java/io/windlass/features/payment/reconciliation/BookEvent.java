@@ -4,16 +4,19 @@ import io.windlass.features.payment.charges.Income;
 import io.windlass.features.payment.legacy.EarlyCorrections;
 import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.Reconciliations;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 
 /** Events of settlement files and mismatches. */
 public sealed interface BookEvent extends PaymentEvent {
@@ -111,6 +114,56 @@ public sealed interface BookEvent extends PaymentEvent {
         @Override
         public Answer answer(Payments state, Moment moment) {
             return Answer.done(cause.resolution());
+        }
+    }
+
+    /** Later reconciliations leave out the mismatch that the next event resolves. */
+    @Message(value = 0x07CD, format = 4)
+    record MismatchAccepted(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            int tenant = cause.id().tenant();
+            UtcDay day = state.reconciliations
+                    .all
+                    .find(new Reconciliation.Id(tenant, cause.id().reconciliationId()))
+                    .map(Reconciliation::day)
+                    .orElse(UtcDay.at(0));
+            state.reconciliations.accepted.put(
+                    new Reconciliations.Accepted(Reconciliations.Accepted.Id.of(tenant, day, cause.mismatch(state))));
+        }
+    }
+
+    /** A correction was left to the provider's word. */
+    @Message(value = 0x07D0, format = 4)
+    record MismatchReferred(BookCommand.Resolve cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            new Corrections(state, moment).askProvider(cause.close(state));
+        }
+
+        @Override
+        public Answer answer(Payments state, Moment moment) {
+            return Answer.done(cause.resolution());
+        }
+    }
+
+    /** A reconciliation has further mismatches. */
+    @Message(value = 0x07D3, format = 4)
+    record MismatchesAdded(BookCommand.AddMismatches cause) implements BookEvent {
+        @Override
+        public void evolve(Payments state, Moment moment) {
+            Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
+            if (run.auditOffset() < 0) {
+                state.reconciliations.keep(run.id(), cause.found());
+            } else if (run.stage() == Reconciliation.Stage.LEDGER) {
+                List<Mismatch> found = state.reconciliations.unaccepted(run.id().tenant(), run.day(), cause.found());
+                state.reconciliations.put(
+                        run.compared(
+                                run.cursorNanos() - 1 + LedgerAudit.LISTED_MAX,
+                                new Reconciliation.Counts(0, 0, found.size()),
+                                moment),
+                        found);
+            }
         }
     }
 

@@ -34,6 +34,7 @@ public final class BookPages {
     private static final String ERRORS = "errors";
 
     private static final String PSP = "psp";
+    private static final String AFTER = "after";
 
     private BookPages() {}
 
@@ -59,7 +60,8 @@ public final class BookPages {
                 new Page<>(
                         Method.GET,
                         "/v1/reconciliations/{reconciliation_id}/mismatches",
-                        Page.About.of("Lists the mismatches of a reconciliation", PaymentPages.JSON),
+                        new Page.About(
+                                "Lists the mismatches of a reconciliation", "", PaymentPages.JSON, List.of(AFTER)),
                         Optional.of(Scope.READ),
                         BookPages::mismatches),
                 new Page<>(
@@ -141,13 +143,16 @@ public final class BookPages {
     }
 
     private static Page.Reading<Payments> mismatches(PageRequest request) {
+        String after = request.parameters().getOrDefault(AFTER, "0");
         return new Page.Reading<>(
                 new Verb.Ask<>(
                         RecordEndpoint.result(Reconciliation.Shown.class),
-                        ignored -> Read.good(Home.ask(
-                                request.tenant(),
-                                new BookQuestion.ListMismatches(
-                                        request.tenant(), request.path().get(0))))),
+                        ignored -> after.matches("[0-9]{1,9}")
+                                ? Read.good(Home.ask(
+                                        request.tenant(),
+                                        new BookQuestion.ListMismatches(
+                                                request.tenant(), request.path().get(0), Long.parseLong(after))))
+                                : Read.bad(FieldType.INVALID_FIELD, AFTER, "after must be a mismatch_id")),
                 BookPages::list);
     }
 
@@ -190,12 +195,18 @@ public final class BookPages {
                 ? Optional.of(new PageAnswer(
                         200,
                         "application/json",
-                        Map.of(),
+                        nextPage(found.mismatches()),
                         found.mismatches().stream()
                                 .map(BookPages::json)
                                 .toList()
                                 .toString()))
                 : Optional.empty();
+    }
+
+    private static Map<String, String> nextPage(List<Mismatch> page) {
+        return page.size() < BookQuestion.ListMismatches.PAGE
+                ? Map.of()
+                : Map.of("Link", "<?after=" + page.get(page.size() - 1).id().mismatchId() + ">; rel=\"next\"");
     }
 
     private static String json(Mismatch one) {

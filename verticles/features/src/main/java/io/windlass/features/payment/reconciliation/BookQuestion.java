@@ -30,7 +30,9 @@ public sealed interface BookQuestion extends Question<Payments> {
     }
 
     /** Asks for the mismatches of a reconciliation. */
-    record ListMismatches(int tenant, String reconciliationId) implements BookQuestion {
+    record ListMismatches(int tenant, String reconciliationId, long after) implements BookQuestion {
+        static final int PAGE = 1_000;
+
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             return Finding.found(
@@ -46,7 +48,7 @@ public sealed interface BookQuestion extends Question<Payments> {
             return committed
                     .archive()
                     .readEach(
-                            LongStream.rangeClosed(1, count)
+                            LongStream.rangeClosed(after + 1, Math.min(count, after + PAGE))
                                     .mapToObj(number -> new Mismatch.Id(tenant, reconciliationId, number))
                                     .toList(),
                             id -> committed.reconciliations.mismatches.find(id).orElseThrow());

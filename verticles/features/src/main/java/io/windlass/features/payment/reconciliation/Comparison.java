@@ -1,20 +1,24 @@
 package io.windlass.features.payment.reconciliation;
 
 import io.windlass.features.payment.claims.Adjustments;
+import io.windlass.features.payment.reports.EntryItems;
 import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Mismatch.Kind;
 import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.settlement.UtcDay;
+import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntry;
+import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.wallet.orders.Denomination;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,17 +26,12 @@ import java.util.stream.Stream;
  * An entry that agrees leaves only its hash behind. Used once.
  */
 final class Comparison {
-    /** The most mismatches with the provider that a reconciliation stores. */
-    private static final int KEPT_MAX = 300;
-
-    /** The most entries that wait for further lines; beyond them a doubtful line is a mismatch. */
-    private static final int WAITING_MAX = 10_000;
-
     private static final int WAITING_BYTES = 600;
 
     private final int tenant;
     private final boolean isStripe;
     private final UtcDay day;
+    private final boolean checksDay;
     private final SeenEntries seen = new SeenEntries();
     private final Map<SettlementItem.Id, Tally> doubtful = new LinkedHashMap<>();
 
@@ -42,7 +41,7 @@ final class Comparison {
     private final List<Mismatch> kept = new ArrayList<>();
     private int lines;
     private int unmatched;
-    private int mismatches;
+    private int screened;
 
     /** The lines of one entry. */
     private static final class Tally {
@@ -73,7 +72,8 @@ final class Comparison {
     }
 
     /** Compares with our entries at Stripe, or with those at the sandbox. */
-    Comparison(int tenant, boolean isStripe, UtcDay day) {
+    Comparison(int tenant, boolean isStripe, UtcDay day, boolean checksDay) {
+        this.checksDay = checksDay;
         this.tenant = tenant;
         this.isStripe = isStripe;
         this.day = day;
@@ -85,7 +85,7 @@ final class Comparison {
         SettlementItem.Id id = theirs.id();
         if (verdict == SettlementColumns.Verdict.FAILED) {
             if (!seen.contains(id) && booked(committed, theirs, Long.MAX_VALUE) != 0) {
-                waitOrCount(failed, id, () -> theirs);
+                failed.putIfAbsent(id, theirs);
             }
             return;
         }
@@ -93,18 +93,73 @@ final class Comparison {
         boolean isFirst = seen.add(id);
         boolean isReversal = verdict == SettlementColumns.Verdict.REVERSAL;
         if (isReversal || !isFirst || !agrees(committed, theirs)) {
-            waitOrCount(doubtful, id, () -> new Tally(theirs, !isFirst))
-                    .ifPresent(tally -> tally.add(theirs, isReversal));
+            doubtful.computeIfAbsent(id, absent -> new Tally(theirs, !isFirst)).add(theirs, isReversal);
+        } else if (checksDay) {
+            otherDay(ours(committed, theirs)).ifPresent(own -> {
+                report(Kind.DATE, theirs, theirs.words() + " on " + own.date(), theirs.words(), 0);
+                unmatched++;
+            });
         }
     }
 
-    private <T> Optional<T> waitOrCount(Map<SettlementItem.Id, T> waiting, SettlementItem.Id id, Supplier<T> first) {
-        if (waiting.size() < WAITING_MAX || waiting.containsKey(id)) {
-            return Optional.of(waiting.computeIfAbsent(id, absent -> first.get()));
+    /**
+     * The day of an entry, if that cannot be the file's. Until Stripe has dated an entry, it may be as old as its
+     * payment. The disputes of a payment share one entry, which so has no single day.
+     */
+    private Optional<UtcDay> otherDay(BookEntry ours) {
+        return ours.item()
+                .filter(item -> !item.reference().startsWith(Dispute.WITHDRAWN)
+                        && !item.reference().startsWith(Dispute.REINSTATED))
+                .filter(item -> {
+                    boolean isUndated = isStripe && item.entryId().isEmpty();
+                    long first = isUndated ? ours.payment().orElseThrow().createdAtNanos() : item.timeNanos();
+                    return first > day.lastNanos()
+                            || (item.timeNanos() < day.firstNanos()
+                                    && !(isUndated && item.kind() == SettlementItem.Kind.REFUND));
+                })
+                .map(item -> UtcDay.at(item.timeNanos()));
+    }
+
+    /** Adds a kept entry of Stripe. Its status was matched when it was read, so only its amount can differ. */
+    void add(Payments committed, ProviderEntry entry) {
+        lines++;
+        BalanceEntry.Amount theirs = entry.listed().entry().source().amount();
+        if (entry.isOpen()) {
+            BalanceEntry.Amount gross = entry.gross();
+            kept.add(Mismatch.found(
+                    Kind.OPEN,
+                    entry.id().entryId(),
+                    "",
+                    words(gross.money(), gross.units()),
+                    gross.units(),
+                    gross.money()));
+            unmatched++;
+        } else if (entry.listed().report().filter(ProviderReport::isDispute).isEmpty()) {
+            EntryItems.of(committed, new Payment.Id(tenant, entry.match().reference()), entry.listed())
+                    .filter(item -> item.entryId().equals(entry.id().entryId())
+                            && item.signed() + Adjustments.total(committed, item.id(), item.money()) != theirs.units())
+                    .ifPresent(item -> {
+                        kept.add(Mismatch.found(
+                                Kind.AMOUNT,
+                                item.reference(),
+                                item.words(),
+                                words(theirs.money(), theirs.units()),
+                                theirs.units() - item.signed(),
+                                theirs.money()));
+                        unmatched++;
+                    });
         }
-        unmatched++;
-        mismatches++;
-        return Optional.empty();
+    }
+
+    /** Drops the accepted ones among the next {@code count} mismatches; false if none is left. Call it last. */
+    boolean screen(Payments committed, int count) {
+        List<Mismatch> next = kept.subList(screened, screened + Math.min(count, kept.size() - screened));
+        List<Mismatch> left = committed.reconciliations.unaccepted(tenant, day, next);
+        committed.archive().requireFetched();
+        next.clear();
+        next.addAll(left);
+        screened += left.size();
+        return screened < kept.size();
     }
 
     /**
@@ -159,16 +214,20 @@ final class Comparison {
     }
 
     Reconciliation.Counts counts() {
-        return new Reconciliation.Counts(lines, lines - unmatched, mismatches);
+        return new Reconciliation.Counts(lines, lines - unmatched, kept.size());
     }
 
-    /** The mismatches to store, if the reconciliation has found {@code earlier} ones before. */
-    List<Mismatch> kept(int earlier) {
-        return kept.stream().limit(Math.max(0, KEPT_MAX - earlier)).toList();
+    List<Mismatch> kept() {
+        return List.copyOf(kept);
+    }
+
+    /** The mismatches, and the entries that may become one. */
+    int doubts() {
+        return kept.size() + doubtful.size() + failed.size();
     }
 
     long memoryBytes() {
-        return seen.memoryBytes() + (long) WAITING_BYTES * (doubtful.size() + failed.size());
+        return seen.memoryBytes() + (long) WAITING_BYTES * doubts();
     }
 
     private void judge(Payments committed, Tally tally) {
@@ -202,10 +261,23 @@ final class Comparison {
     /** An entry that the provider took back on a later day still belongs in the file of its own. */
     private boolean agrees(Payments committed, SettlementItem theirs) {
         BookEntry ours = ours(committed, theirs);
+        if (isStripe
+                && ours.item().isEmpty()
+                && ours.payment().filter(one -> isDebit(one, ours, theirs)).isPresent()) {
+            return true;
+        }
         long booked = ours.signedAt(day.lastNanos()) + Adjustments.total(committed, theirs.id(), theirs.money());
         return booked != 0
                 && booked == theirs.signed()
                 && ours.item().map(item -> item.money().equals(theirs.money())).orElse(true);
+    }
+
+    /** Stripe lists a debit from its start, while it runs and also if it fails later. */
+    private static boolean isDebit(Payment payment, BookEntry ours, SettlementItem theirs) {
+        return (payment.status() == Payment.Status.PROCESSING
+                        || ours.failedAtNanos().isPresent())
+                && payment.amount() == theirs.signed()
+                && payment.money().equals(theirs.money());
     }
 
     private void reportDifference(Payments committed, SettlementItem theirs) {
@@ -249,9 +321,6 @@ final class Comparison {
     }
 
     private void report(Kind kind, SettlementItem entry, String ours, String theirs, long difference) {
-        mismatches++;
-        if (kept.size() < KEPT_MAX) {
-            kept.add(Mismatch.found(kind, entry.reference(), ours, theirs, difference, entry.money()));
-        }
+        kept.add(Mismatch.found(kind, entry.reference(), ours, theirs, difference, entry.money()));
     }
 }

@@ -11,19 +11,70 @@ import io.windlass.features.payment.state.Correction;
 import io.windlass.features.payment.state.Correction.Adjustment;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntries;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.StripeSession;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /** Resolves mismatches in the provider's favour. Used by events only. */
 record Corrections(Payments state, Moment moment) {
 
+    /** Whether only the provider's word may move the money: a file cannot fail an entry, nor book an open one. */
+    static boolean isForProvider(Payments state, Mismatch mismatch) {
+        if (mismatch.kind() == Mismatch.Kind.OPEN || mismatch.kind() == Mismatch.Kind.DATE) {
+            return true;
+        }
+        if (mismatch.kind() == Mismatch.Kind.LEDGER
+                || !state.books.isOpen(mismatch.id().tenant())
+                || !isStripe(state, mismatch)) {
+            return false;
+        }
+        StripeFeed.Id feed = new StripeFeed.Id(
+                mismatch.id().tenant(), state.books.main(mismatch.id().tenant()));
+        return (mismatch.theirUnits() == 0 && atStripe(state, mismatch).signed() != 0)
+                || state.entries.linked(ProviderEntries.Subject.PAYMENT.of(feed, mismatch.reference())).stream()
+                        .anyMatch(entry -> entry.listed().isCharge() && entry.isOpen());
+    }
+
+    /** A run compares both providers, so the payment tells. */
+    private static boolean isStripe(Payments state, Mismatch mismatch) {
+        String id = mismatch.id().reconciliationId();
+        return id.startsWith(Upload.STRIPE)
+                || (!id.startsWith(Upload.SANDBOX)
+                        && atStripe(state, mismatch).item().isPresent());
+    }
+
+    private static BookEntry atStripe(Payments state, Mismatch mismatch) {
+        return BookEntry.of(state, mismatch.id().tenant(), mismatch.entryKind(), mismatch.reference(), true);
+    }
+
+    /** Has Stripe asked whether the charge or the refund of a mismatch has failed. */
+    void askProvider(Mismatch mismatch) {
+        BookEntry ours = atStripe(state, mismatch);
+        if (ours.signed() == 0) {
+            return;
+        }
+        if (mismatch.entryKind() == SettlementItem.Kind.CHARGE) {
+            state.askStripe(ours.payment().orElseThrow().id(), StripeSession.Step.WATCH, moment);
+        } else if (!ours.isPending()) {
+            state.refunds
+                    .find(new Refund.Id(mismatch.id().tenant(), mismatch.reference()))
+                    .ifPresent(refund -> {
+                        state.books.refunds.put(state.books.standing(refund));
+                        state.refunding.put(
+                                new StripeSession.Refunding(refund.id(), Retry.now(moment.timeNanos()), ""));
+                    });
+        }
+    }
+
     /** Makes our book agree with the provider's side of a mismatch. */
     void correct(Mismatch mismatch) {
         Adjustments adjustments = new Adjustments(state, moment);
         int tenant = mismatch.id().tenant();
-        boolean isStripe = mismatch.id().reconciliationId().startsWith("stripe-");
+        boolean isStripe = isStripe(state, mismatch);
         Psp main = state.books.main(tenant);
         Psp psp = !isStripe ? Psp.SANDBOX : main.isStripe() ? main : Psp.STRIPE_TEST;
         Correction.Id id = Correction.Id.of(mismatch);

@@ -12,34 +12,35 @@ import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Compares the wallet's accounts of payments with the payments, at one position of the log. */
-public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.AccountMismatch>> {
-    static final String PATH = "/v1/audit/payments";
-    public static final Endpoint<Payments> ENDPOINT = new Endpoint<>(
-            721,
-            Endpoint.Method.GET,
-            PATH,
-            Endpoint.Scope.READ,
-            "Reconciles the ledger with the payments",
-            List.of(),
-            Optional.empty(),
-            new Verb.Scan<>(RecordEndpoint.result(Findings.class), request -> new LedgerAudit(request.tenant())));
+public record LedgerAudit(
+        @Tenant int tenant,
 
-    private static final int LISTED_MAX = 100;
+        @Since(4) @Property(value = "The wrong accounts to skip.", example = "0", defaultValue = "0")
+        int offset)
+        implements Survey<List<LedgerAudit.AccountMismatch>> {
+    static final String PATH = "/v1/audit/payments";
+    public static final Endpoint<Payments> ENDPOINT = RecordEndpoint.get(
+                    721, PATH, Endpoint.Scope.READ, "Reconciles the ledger with the payments")
+            .serves(LedgerAudit.class, form -> new Verb.Scan<>(RecordEndpoint.result(Findings.class), form::read));
+
+    static final int LISTED_MAX = 100;
 
     /** The result of an audit. */
     public record Findings(
             @Property(value = "The number of accounts with a wrong balance.", example = "1")
             int mismatches,
 
-            @Property("The first 100 of them.") List<AccountMismatch> accounts)
+            @Property("Up to 100 of them, from the offset on.")
+            List<AccountMismatch> accounts)
             implements RecordDocument {}
 
     /** An account with a wrong balance. */
@@ -78,8 +79,8 @@ public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.Account
     @Override
     public Answer join(List<List<AccountMismatch>> parts) {
         List<AccountMismatch> wrong = parts.stream().flatMap(List::stream).toList();
-        return Answer.done(
-                new Findings(wrong.size(), wrong.stream().limit(LISTED_MAX).toList()));
+        return Answer.done(new Findings(
+                wrong.size(), wrong.stream().skip(offset).limit(LISTED_MAX).toList()));
     }
 
     /** Reads the answer of an audit as the mismatches of a reconciliation. */

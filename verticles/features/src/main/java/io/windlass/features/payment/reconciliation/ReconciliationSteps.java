@@ -1,8 +1,14 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Reconciliation;
+import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.settlement.UtcDay;
+import io.windlass.features.payment.state.FeedProgress;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntries;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.feature.Effect;
@@ -11,9 +17,10 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Finds the due steps of reconciliation runs. A run compares the sandbox's day in short spans, so
+ * Finds the due steps of reconciliation runs. A run compares the provider's day in short spans, so
  * that payments go on meanwhile, and then has a worker audit the ledger.
  */
 public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
@@ -22,11 +29,52 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
     /** The most days that are caught up after the node was down. */
     private static final int DAYS_MAX = 31;
 
+    /** The time of the runs against Stripe unless the settings name one. */
+    private static final LocalTime USUAL_TIME = LocalTime.of(2, 0);
+
+    /** A younger item of our book may still get its entry. */
+    private static final long LISTING_NANOS = 600_000_000_000L;
+
     public List<RunCommand> commands(Optional<LocalTime> nightly) {
         List<RunCommand> due = new ArrayList<>();
-        nightly.ifPresent(time -> due.addAll(nights(time)));
-        next(Reconciliation.Stage.PROVIDER).forEach(run -> due.add(span(run)));
+        nights(nightly.orElse(USUAL_TIME)).stream()
+                .filter(night -> nightly.isPresent()
+                        || keptSince(night.tenant()) <= night.day().lastNanos())
+                .forEach(due::add);
+        next(Reconciliation.Stage.PROVIDER)
+                .forEach(run -> due.add(
+                        awaitsEntries(run)
+                                ? new RunCommand.NoteAudit(
+                                        run.id(), run.retry().attempts(), Optional.empty(), List.of())
+                                : span(run)));
         return due;
+    }
+
+    private StripeFeed.Id feed(int tenant) {
+        return new StripeFeed.Id(tenant, committed.books.main(tenant));
+    }
+
+    private long keptSince(int tenant) {
+        return committed
+                .entries
+                .progress
+                .find(feed(tenant))
+                .map(FeedProgress::sinceNanos)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** A run waits for Stripe's list as it does for an audit, and so fails if it cannot be read for an hour. */
+    private boolean awaitsEntries(Reconciliation run) {
+        int tenant = run.id().tenant();
+        return committed
+                .stripe
+                .feeds
+                .find(feed(tenant))
+                .filter(feed -> feed.id().psp()
+                        == committed.stripe.psp(tenant, committed.settings().psp()))
+                .filter(feed -> feed.readSequence()
+                        < Math.min(run.sequence(), feed.wishes().sequence()))
+                .isPresent();
     }
 
     public List<Effect<Payments>> effects() {
@@ -63,12 +111,24 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
     private RunCommand span(Reconciliation run) {
         int tenant = run.id().tenant();
         long first = run.cursorNanos();
-        long last = Math.min(
-                run.day().lastNanos(),
-                Math.min(
-                        committed.sandboxByTime.end(tenant, first, SPAN_ENTRIES),
-                        committed.oursByTime.end(tenant, first, SPAN_ENTRIES)));
-        Comparison comparison = new Comparison(tenant, false, run.day());
+        List<Long> groups = Stream.of(ProviderEntry.Status.values())
+                .map(status -> ProviderEntries.group(tenant, status))
+                .toList();
+        long last = Stream.concat(
+                        Stream.of(committed.sandboxByTime, committed.oursByTime)
+                                .map(book -> book.end(tenant, first, SPAN_ENTRIES)),
+                        groups.stream().map(group -> committed.entries.byStatus.end(group, first, SPAN_ENTRIES)))
+                .reduce(run.day().lastNanos(), Math::min);
+        List<SettlementItem> book = committed.oursByTime.between(tenant, first, last, Integer.MAX_VALUE);
+        Comparison atStripe = new Comparison(tenant, true, run.day(), false);
+        groups.stream()
+                .flatMap(group -> committed.entries.byStatus.between(group, first, last, Integer.MAX_VALUE).stream())
+                .filter(entry -> entry.feed().equals(feed(tenant)))
+                .forEach(entry -> atStripe.add(committed, entry));
+        atStripe.findMissing(
+                committed, book.stream().filter(ours -> lacksEntry(run, ours)).toList());
+        atStripe.screen(committed, Integer.MAX_VALUE);
+        Comparison comparison = new Comparison(tenant, false, run.day(), false);
         committed
                 .sandboxByTime
                 .between(tenant, first, last, Integer.MAX_VALUE)
@@ -76,15 +136,31 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
         comparison.judge(committed, Integer.MAX_VALUE);
         comparison.findMissing(
                 committed,
-                committed.oursByTime.between(tenant, first, last, Integer.MAX_VALUE).stream()
+                book.stream()
                         .filter(ours -> !committed.sandbox.contains(ours.id()))
                         .toList());
+        comparison.screen(committed, Integer.MAX_VALUE);
         return new RunCommand.NoteSpan(
                 run.id(),
                 first,
                 last,
-                comparison.counts(),
-                comparison.kept(run.counts().mismatches()));
+                comparison.counts().plus(atStripe.counts()),
+                Stream.concat(comparison.kept().stream(), atStripe.kept().stream())
+                        .toList());
+    }
+
+    /** The retry of the first span has the time at which the run asked for Stripe's list. */
+    private boolean lacksEntry(Reconciliation run, SettlementItem ours) {
+        long listedNanos =
+                run.retry().firstNanos() - (run.cursorNanos() == run.day().firstNanos() ? 0 : LISTING_NANOS);
+        long sinceNanos = keptSince(ours.tenant());
+        return ours.entryId().isEmpty()
+                && ours.timeNanos() >= sinceNanos
+                && ours.timeNanos() < listedNanos
+                && BookEntry.of(committed, ours.tenant(), ours.kind(), ours.reference(), true)
+                        .payment()
+                        .filter(payment -> payment.createdAtNanos() >= sinceNanos)
+                        .isPresent();
     }
 
     private Effect<Payments> audit(Reconciliation run) {
@@ -92,12 +168,19 @@ public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
         int attempt = run.retry().attempts();
         List<Denomination> currencies = committed.currencies(tenant);
         return new Effect<>(
-                "audit " + run.sequence() + "/" + attempt,
-                new NodeCall(tenant, "GET " + LedgerAudit.PATH, out -> {}),
-                result -> new RunCommand.NoteAudit(
-                        run.id(),
-                        attempt,
-                        result.members().number("mismatches").map(Long::intValue),
-                        LedgerAudit.mismatches(result.members(), currencies)));
+                "audit " + run.sequence() + "/" + run.auditOffset() + "/" + attempt,
+                new NodeCall(
+                        tenant,
+                        "GET " + LedgerAudit.PATH + (run.auditOffset() == 0 ? "" : "?offset=" + run.auditOffset()),
+                        out -> {}),
+                result -> {
+                    Optional<Integer> rest = result.members()
+                            .number("mismatches")
+                            .map(all -> (int) Math.max(0, all - run.auditOffset()));
+                    List<Mismatch> found = LedgerAudit.mismatches(result.members(), currencies);
+                    return rest.orElse(0) > LedgerAudit.LISTED_MAX
+                            ? new BookCommand.AddMismatches(run.id(), run.auditOffset(), found)
+                            : new RunCommand.NoteAudit(run.id(), attempt, rest, found);
+                });
     }
 }

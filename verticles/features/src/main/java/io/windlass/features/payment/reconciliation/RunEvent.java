@@ -1,5 +1,7 @@
 package io.windlass.features.payment.reconciliation;
 
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.PaymentEvent;
@@ -19,6 +21,7 @@ public sealed interface RunEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.reconciliations.put(run(state, moment), List.of());
+            readEntries(state, cause.tenant(), moment);
         }
 
         @Override
@@ -36,6 +39,7 @@ public sealed interface RunEvent extends PaymentEvent {
     record NightStarted(RunCommand.StartNight cause) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
+            readEntries(state, cause.tenant(), moment);
             state.reconciliations.nights.put(new Reconciliations.LastNight(cause.tenant(), cause.day()));
             state.reconciliations.put(
                     Reconciliation.begin(cause.tenant(), "nightly", cause.day(), state.serials.of(moment), moment),
@@ -43,7 +47,7 @@ public sealed interface RunEvent extends PaymentEvent {
         }
     }
 
-    /** A run compared further entries of the sandbox. */
+    /** A run compared further entries. */
     @Message(value = 0x079E, format = 2)
     record SpanNoted(RunCommand.NoteSpan cause) implements RunEvent {
         @Override
@@ -59,14 +63,23 @@ public sealed interface RunEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
+            List<Mismatch> found = state.reconciliations.unaccepted(run.id().tenant(), run.day(), cause.kept());
+            int accepted = cause.kept().size() - found.size();
             Reconciliation after = cause.mismatches()
-                    .map(count -> run.finished(new Reconciliation.Counts(0, 0, count)))
+                    .map(count -> run.finished(new Reconciliation.Counts(0, 0, count - accepted)))
                     .orElseGet(() -> run.retried(moment));
-            state.reconciliations.put(after, cause.kept());
+            state.reconciliations.put(after, found);
             if (after.retry().isOver()) {
                 state.announce(
                         run.id().tenant(), run.id().reconciliationId(), WebhookEvents.RECONCILIATION_ENDED, moment);
             }
         }
+    }
+
+    private static void readEntries(Payments state, int tenant, Moment moment) {
+        state.entries
+                .progress
+                .find(new StripeFeed.Id(tenant, state.books.main(tenant)))
+                .ifPresent(feed -> state.stripe.wake(feed.id(), 0, moment));
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.payment.reconciliation;
 import io.windlass.features.payment.modes.ModeCommand;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.queries.Home;
+import io.windlass.features.payment.settlement.Mismatch;
 import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.settlement.UtcDay;
@@ -40,6 +41,10 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
 
     private static final int REFERENCE_BYTES_MAX = 300;
     private static final int LINES_MAX = 3_000_000;
+    private static final int MISMATCHES_MAX = 100_000;
+
+    /** The format that has mismatches of the date. */
+    private static final int DATED_FORMAT = 4;
 
     /** The lines or entries of one step, which bound its time on the partition's loop. */
     private static final int STEP = 500;
@@ -141,10 +146,25 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         int tenant = request.tenant();
         Comparison comparison = begun.orElseThrow();
         String psp = comparison.isStripe() ? STRIPE : SANDBOX;
+        List<Mismatch> found = comparison.kept();
         Step<Payments, Answer> store = Plan.submit(Home.intent(
-                tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)));
+                        tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), part(found, 0), psp)))
+                .then(answer -> storeRest(answer, found, STEP));
         return Plan.submit(Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)))
                 .then(() -> store);
+    }
+
+    private Step<Payments, Answer> storeRest(Answer answer, List<Mismatch> found, int offset) {
+        if (offset >= found.size()) {
+            return Plan.done(answer);
+        }
+        Reconciliation.Id id = ((Reconciliation.Shown) ((Answer.Accepted) answer).document()).id();
+        return Plan.submit(Home.intent(id.tenant(), new BookCommand.AddMismatches(id, offset, part(found, offset))))
+                .then(() -> storeRest(answer, found, offset + STEP));
+    }
+
+    private static List<Mismatch> part(List<Mismatch> found, int offset) {
+        return List.copyOf(found.subList(offset, Math.min(found.size(), offset + STEP)));
     }
 
     @Override
@@ -152,19 +172,26 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         if (begun.isEmpty()) {
             boolean isStripe = namedPsp.map(STRIPE::equals)
                     .orElse(committed.shownPsp(request.tenant()).isStripe());
-            begun = Optional.of(new Comparison(request.tenant(), isStripe, day));
+            boolean checksDay =
+                    !request.parameters().getOrDefault("date", "").isEmpty() && request.writes(DATED_FORMAT);
+            begun = Optional.of(new Comparison(request.tenant(), isStripe, day, checksDay));
         }
         Comparison comparison = begun.get();
+        if (comparison.doubts() > MISMATCHES_MAX) {
+            return new Finding.Found<>(
+                    new Malformed(UNREADABLE, "", "more than 100,000 entries differ: check date, psp and the columns"));
+        }
         if (!lines.isEmpty()) {
             return new Finding.Found<>(compare(committed, comparison));
         }
-        if (!comparison.judge(committed, STEP)) {
+        if (missingFromNanos > day.lastNanos()) {
+            isCompared = !comparison.screen(committed, STEP);
+        } else if (!comparison.judge(committed, STEP)) {
             long last = Math.min(day.lastNanos(), committed.oursByTime.end(request.tenant(), missingFromNanos, STEP));
             comparison.findMissing(
                     committed,
                     committed.oursByTime.between(request.tenant(), missingFromNanos, last, Integer.MAX_VALUE));
             missingFromNanos = last + 1;
-            isCompared = last == day.lastNanos();
         }
         return new Finding.Found<>(GO_ON);
     }

@@ -4,6 +4,7 @@ import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RefundStanding;
 import io.windlass.features.payment.state.StripeSession.Refunding;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
@@ -41,6 +42,10 @@ public sealed interface RefundEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Refund refund = state.refunds.find(cause.id()).orElseThrow();
+            if (cause.isDone() && state.books.standing(refund).status() == RefundStanding.Status.SUCCEEDED) {
+                state.refunding.remove(cause.id());
+                return;
+            }
             if (cause.isDone()) {
                 new Refunds(state, moment).succeed(refund);
                 return;

@@ -5,6 +5,7 @@ import io.windlass.features.payment.claims.Claiming;
 import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Claims;
+import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.payment.state.Payments;
@@ -80,7 +81,7 @@ public record Refunds(Payments state, Moment moment) {
      * The refund that a report is about. A second refund at the provider under one of our ids is
      * not ours, and neither is one that the provider had refused.
      */
-    private static Optional<Refund> find(Payments state, Payment.Id payment, ProviderReport report) {
+    public static Optional<Refund> find(Payments state, Payment.Id payment, ProviderReport report) {
         Optional<Refund> ours = state.refunds
                 .find(new Refund.Id(payment.tenant(), report.refundId()))
                 .filter(refund -> refund.payment().equals(payment))
@@ -116,7 +117,7 @@ public record Refunds(Payments state, Moment moment) {
 
     /** Takes a report that {@link #isNews}. */
     public void take(Payment payment, ProviderReport report) {
-        Refund refund = find(state, payment.id(), report).orElseGet(() -> adopt(payment, report));
+        Refund refund = find(state, payment.id(), report).orElseGet(() -> adopt(payment, report, report.providerId()));
         RefundStanding before = state.books.standing(refund);
         boolean isOfFormat2 = !state.books.refunds.contains(refund.id());
         state.books.refunds.put(before.knownAs(report.providerId()));
@@ -139,9 +140,8 @@ public record Refunds(Payments state, Moment moment) {
     }
 
     /** Books a refund that was made at the provider; one that has failed already is only listed. */
-    private Refund adopt(Payment payment, ProviderReport report) {
-        Refund refund =
-                new Refund(freeId(payment, report.providerId()), payment.id().paymentId(), "", report.amount());
+    private Refund adopt(Payment payment, ProviderReport report, String id) {
+        Refund refund = new Refund(freeId(payment, id), payment.id().paymentId(), "", report.amount());
         new Adjustments(state, moment).release(record(refund));
         if (report.refundStatus() == RefundStanding.Status.FAILED) {
             state.books.refunds.put(new RefundStanding(
@@ -158,6 +158,31 @@ public record Refunds(Payments state, Moment moment) {
                     .add(new Claims(refund.amount(), 0, 0, 0), refund.purpose("refund at the provider"));
         }
         return refund;
+    }
+
+    /** Whether a report has a refund id of ours that the books lack, as they do after a restore. */
+    public static boolean isLost(Payments state, Payment.Id payment, ProviderReport report) {
+        return !report.refundId().isEmpty()
+                && report.amount() > 0
+                && !state.refunds.contains(new Refund.Id(payment.tenant(), report.refundId()))
+                && find(state, payment, report).isEmpty();
+    }
+
+    /** Books a refund that {@link #isLost} under its own id, so that a repeated request finds it. */
+    public void recover(Payment payment, ProviderReport report, String orderId) {
+        Optional<Order> order =
+                payment.orders().size() == 1 ? payment.orders().stream().findFirst() : payment.order(orderId);
+        if (order.filter(one -> one.left() >= report.amount()).isEmpty()) {
+            adopt(payment, report, report.refundId());
+            return;
+        }
+        Refund refund = new Refund(
+                freeId(payment, report.refundId()),
+                payment.id().paymentId(),
+                order.get().orderId(),
+                report.amount());
+        begin(refund);
+        new Adjustments(state, moment).release(record(refund));
     }
 
     /** Ends a pending refund that the provider has confirmed. */

@@ -11,6 +11,7 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.kernel.rule.Moment;
@@ -29,7 +30,7 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
     /** Begins the name of the row of a payment intent. */
     private static final String INTENT = "intent ";
 
-    /** Books a page of the feed, and moves the feed on. */
+    /** Books a page of the feed as format 3 does, and moves the feed on. */
     public void book(List<BalanceEntry> page, StripeFeed.Reading reading, int pollSeconds) {
         boolean hasStrays = false;
         boolean isRevised = false;
@@ -64,7 +65,8 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
      */
     public boolean book(BalanceEntry entry) {
         Optional<BalanceEntry.Booked> before = state.stripe.entries.find(id(entry.entryId()));
-        if (before.filter(BalanceEntry.Booked::isFinal).isPresent()) {
+        if (before.filter(BalanceEntry.Booked::isFinal).isPresent()
+                || state.entries.all.contains(new ProviderEntry.Id(feed.tenant(), entry.entryId()))) {
             return true;
         }
         String intent = entry.source().subject();
@@ -79,8 +81,7 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                 Purpose purpose = payment.map(one -> purpose("entry of a payment", entry)
                                 .with("payment_id", one.id().paymentId()))
                         .orElseGet(() -> purpose("entry of another tenant", entry));
-                add(Ledger.UNALLOCATED, entry.gross(), -1, purpose);
-                add(Ledger.COSTS, fee(entry), 1, purpose);
+                unbook(entry, purpose);
             }
             payment.ifPresent(one -> book(entry, one));
         } else if (isOfIntent && isNeverBooked(intent)) {
@@ -200,11 +201,17 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         }
     }
 
-    private static BalanceEntry.Amount fee(BalanceEntry entry) {
+    /** Takes back an entry that was booked as unallocated. */
+    void unbook(BalanceEntry entry, Purpose purpose) {
+        add(Ledger.UNALLOCATED, entry.gross(), -1, purpose);
+        add(Ledger.COSTS, fee(entry), 1, purpose);
+    }
+
+    static BalanceEntry.Amount fee(BalanceEntry entry) {
         return new BalanceEntry.Amount(entry.gross().money(), entry.fee());
     }
 
-    private static Purpose purpose(String step, BalanceEntry entry) {
+    static Purpose purpose(String step, BalanceEntry entry) {
         return Purpose.of(
                 step,
                 "balance_transaction_id",
@@ -213,7 +220,7 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                 entry.source().sourceId());
     }
 
-    private void add(String account, BalanceEntry.Amount amount, int sign, Purpose purpose) {
+    void add(String account, BalanceEntry.Amount amount, int sign, Purpose purpose) {
         state.books.book(
                 new ProviderTotal.Id(
                         feed.tenant(), feed.psp(), account + amount.money().code()),

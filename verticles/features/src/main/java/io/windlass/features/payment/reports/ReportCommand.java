@@ -1,6 +1,7 @@
 package io.windlass.features.payment.reports;
 
 import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.state.BalanceEntry;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
@@ -41,6 +42,15 @@ public sealed interface ReportCommand extends PaymentCommand {
                     .filter(payment ->
                             reports.stream().anyMatch(report -> ProviderReports.isNews(report, state, payment)))
                     .isPresent();
+            // The feed books a refund that a restore has lost, since only its entry names the order.
+            List<ProviderReport> known = reports.stream()
+                    .filter(report -> !Refunds.isLost(state, new Payment.Id(feed.tenant(), paymentId), report))
+                    .toList();
+            if (known.size() < reports.size() && state.stripe.feeds.contains(feed)) {
+                return Outcome.preferring(
+                        new ReportEvent.ReportsNoted(new NoteReports(feed, paymentId, known, entries, true)),
+                        new ReportEvent.ReportsNoted(this));
+            }
             return isNews || (wakes && state.stripe.feeds.contains(feed))
                     ? Outcome.logged(new ReportEvent.ReportsNoted(this))
                     : PaymentCommand.nothing();

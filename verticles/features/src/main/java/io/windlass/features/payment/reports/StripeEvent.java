@@ -35,6 +35,7 @@ public sealed interface StripeEvent extends PaymentEvent {
             } else {
                 ask(state, payment, moment, session);
             }
+            new Matching(state, state.stripe.feed(cause.id()), moment).revisit(session);
         }
 
         /**

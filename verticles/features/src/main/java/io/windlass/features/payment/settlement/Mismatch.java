@@ -47,7 +47,7 @@ public record Mismatch(
         MISSING_HERE("correct: the provider has an entry that the books lack"),
         /** Only our books have the entry. */
         @Code(2)
-        MISSING_THERE("accept if the file of the next day has it, else correct"),
+        MISSING_THERE("check that the file is whole; correct asks Stripe before it fails the entry"),
         /** The amounts differ. */
         @Code(3)
         AMOUNT("correct: the provider's amount counts"),
@@ -59,7 +59,13 @@ public record Mismatch(
         DUPLICATE("ask the provider: a buyer may have paid twice"),
         /** The balance of an account differs from the sum of its payments. */
         @Code(6)
-        LEDGER("look for a foreign transfer in the statement; correct restores the balance");
+        LEDGER("look for a foreign transfer in the statement; correct restores the balance"),
+        /** An entry of Stripe is open. Format 4. */
+        @Code(7)
+        OPEN("assign the entry to an order or a seller"),
+        /** The file has an entry that the provider made on another day. Format 4. */
+        @Code(8)
+        DATE("check the date of the upload: the entry counts on its own day");
 
         private final String suggestion;
 

@@ -14,7 +14,7 @@ import java.time.LocalDate;
  * The comparison of an uploaded file, or a run that the node makes in steps.
  *
  * @param sequence of the event that began it
- * @param cursorNanos a run has compared the sandbox's entries before this time
+ * @param cursorNanos a run has compared the entries before this time; past the day it counts the audit's findings
  * @param retry the schedule of a run's next step
  */
 public record Reconciliation(
@@ -62,7 +62,7 @@ public record Reconciliation(
 
             @Property(value = "The number of mismatches.", example = "1")
             int mismatches) {
-        Counts plus(Counts more) {
+        public Counts plus(Counts more) {
             return new Counts(lines + more.lines, matched + more.matched, mismatches + more.mismatches);
         }
     }
@@ -92,7 +92,7 @@ public record Reconciliation(
 
     /** A copy after the entries up to {@code lastNanos} were compared. */
     public Reconciliation compared(long lastNanos, Counts more, Moment moment) {
-        Stage next = lastNanos == day.lastNanos() ? Stage.LEDGER : Stage.PROVIDER;
+        Stage next = lastNanos >= day.lastNanos() ? Stage.LEDGER : Stage.PROVIDER;
         return new Reconciliation(
                 id, sequence, day, next, lastNanos + 1, counts.plus(more), Retry.now(moment.timeNanos()));
     }
@@ -101,6 +101,11 @@ public record Reconciliation(
     public Reconciliation retried(Moment moment) {
         Retry next = retry.again(moment.timeNanos(), PLAN);
         return new Reconciliation(id, sequence, day, next.isOver() ? Stage.FAILED : stage, cursorNanos, counts, next);
+    }
+
+    /** The findings of the audit that a run has taken. */
+    public long auditOffset() {
+        return cursorNanos - day.lastNanos() - 1;
     }
 
     public Reconciliation finished(Counts more) {

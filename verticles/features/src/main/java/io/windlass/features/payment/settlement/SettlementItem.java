@@ -3,6 +3,7 @@ package io.windlass.features.payment.settlement;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 
 /**
@@ -10,9 +11,17 @@ import io.windlass.kernel.record.StoredCode;
  *
  * @param reference the payment or the refund
  * @param timeNanos the time at the provider
+ * @param entryId the balance transaction that has confirmed it and its day; empty for none
  */
 public record SettlementItem(
-        Id id, int tenant, Kind kind, String reference, long amount, Denomination money, long timeNanos) {
+        Id id,
+        int tenant,
+        Kind kind,
+        String reference,
+        long amount,
+        Denomination money,
+        long timeNanos,
+        @Since(4) String entryId) {
     /** Our book. */
     public static final RecordTable<Id, SettlementItem> OURS =
             RecordTable.of("payment-book", Id.class, SettlementItem.class);
@@ -40,7 +49,7 @@ public record SettlementItem(
 
     public static SettlementItem of(
             int tenant, Kind kind, String reference, Denomination money, long amount, long time) {
-        return new SettlementItem(Id.of(tenant, kind, reference), tenant, kind, reference, amount, money, time);
+        return new SettlementItem(Id.of(tenant, kind, reference), tenant, kind, reference, amount, money, time, "");
     }
 
     /** The amount, negative for a refund. */
@@ -57,6 +66,19 @@ public record SettlementItem(
      */
     public void addTo(Records<Id, SettlementItem> book) {
         long before = book.find(id).map(SettlementItem::amount).orElse(0L);
-        book.put(new SettlementItem(id, tenant, kind, reference, before + amount, money, timeNanos));
+        book.put(new SettlementItem(id, tenant, kind, reference, before + amount, money, timeNanos, entryId));
+    }
+
+    /** A copy on the day of its balance transaction. */
+    public SettlementItem confirmed(String entry, long nanos) {
+        return new SettlementItem(
+                id,
+                tenant,
+                kind,
+                reference,
+                amount,
+                money,
+                UtcDay.at(nanos).equals(UtcDay.at(timeNanos)) ? timeNanos : nanos,
+                entry);
     }
 }

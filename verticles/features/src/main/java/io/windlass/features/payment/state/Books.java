@@ -178,6 +178,11 @@ public final class Books {
         }
     }
 
+    /** Notes that a seller has lost money which waiting payouts may need. Called by events only. */
+    public void claim(Seller.Id seller, Psp psp, Moment moment) {
+        balances.put(balance(seller, psp).claimed(0, moment.sequence()));
+    }
+
     /** Moves money from the provider's account to {@code id}. Called by events only. */
     public void book(ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
         if (amount == 0) {

@@ -1,15 +1,18 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.wire.Timestamps;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A buyer's objection to a charge.
@@ -19,7 +22,15 @@ import java.util.List;
  * @param retry the schedule of look-ups at Stripe, which end with its outcome
  */
 public record Dispute(
-        Id id, String paymentId, long amount, Status status, String reason, long fee, long sequence, Retry retry) {
+        Id id,
+        String paymentId,
+        long amount,
+        Status status,
+        String reason,
+        long fee,
+        long sequence,
+        Retry retry,
+        @Since(4) long evidenceDueNanos) {
     static final RecordTable<Id, Dispute> ROWS = RecordTable.of("payment-disputes", Id.class, Dispute.class);
 
     /** The references in settlement files; the id of the payment follows. */
@@ -103,7 +114,10 @@ public record Dispute(
             @Property(value = "The time at which the node heard of it.", example = "2027-01-01T09:00:00.000000000Z")
             long createdAtNanos,
 
-            Psp.Shown psp)
+            Psp.Shown psp,
+
+            @Since(4) @Property(value = "The deadline for evidence.", example = "2027-01-09T23:59:59Z")
+            Optional<String> evidenceDueAt)
             implements RecordDocument {}
 
     public Payment.Id payment() {
@@ -123,7 +137,8 @@ public record Dispute(
                 reason,
                 money.format(fee),
                 retry.firstNanos(),
-                state.books.standing(payment).psp().shown());
+                state.books.standing(payment).psp().shown(),
+                evidenceDueNanos == 0 ? Optional.empty() : Optional.of(Timestamps.format(evidenceDueNanos)));
     }
 
     /** The amount if the dispute has this status, else 0. */
@@ -136,13 +151,19 @@ public record Dispute(
      */
     public Dispute polled(Payments state, Moment moment) {
         boolean isAwaited = (status == Status.INQUIRY || status == Status.OPEN) && state.sessions.contains(payment());
+        // The first look-up brings the deadline for evidence.
+        boolean isFirst = retry.attempts() == 0 && state.entries.progress.contains(state.stripe.feed(payment()));
         Retry next = isAwaited
-                ? new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos() + POLL_NANOS)
+                ? new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos() + (isFirst ? 0 : POLL_NANOS))
                 : retry.done();
-        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next);
+        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next, evidenceDueNanos);
     }
 
     public Dispute plusFee(long more) {
-        return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry);
+        return new Dispute(id, paymentId, amount, status, reason, fee + more, sequence, retry, evidenceDueNanos);
+    }
+
+    public Dispute withEvidenceDue(long nanos) {
+        return new Dispute(id, paymentId, amount, status, reason, fee, sequence, retry, nanos);
     }
 }

@@ -65,7 +65,10 @@ public final class FinishedRows {
                         state.pages,
                         state.stripe.intents,
                         state.stripe.entries,
-                        state.risks.velocities)
+                        state.risks.velocities,
+                        state.entries.all,
+                        state.entries.links,
+                        state.reconciliations.accepted)
                 .forEach(table -> archive.add(table, kept, (one, now) -> true));
         List.of(
                         state.paymentsByStatus,
@@ -74,7 +77,8 @@ public final class FinishedRows {
                         state.refundsByTime,
                         state.payoutsByTenant,
                         state.disputesByTenant,
-                        state.reconciliations.byTenant)
+                        state.reconciliations.byTenant,
+                        state.entries.byStatus)
                 .forEach(index -> index.extendTo(archive));
     }
 

@@ -43,6 +43,7 @@ public final class Ledger {
     public static final String COSTS = "costs:";
     public static final String SETTLED = "settled:";
     public static final String TRANSFERRED = "transferred:";
+    public static final String OPENING = "opening:";
     public static final String EXCHANGE = "exchange:";
     public static final String UNALLOCATED = "unallocated:";
 

@@ -1,6 +1,7 @@
 package io.windlass.features.payment.state;
 
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Preconditions;
 import java.util.List;
 
@@ -38,7 +39,12 @@ public enum PaymentRejection implements Rejection {
             1_729, 422, Retry.NEVER, "The seller has no stripe_account: set one, or pay by hand and send manual"),
     DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
     SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now"),
-    SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments");
+    SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments"),
+    ENTRY_NOT_FOUND(1_733, 404, Retry.NEVER, "There is no entry of the provider with this id"),
+    ENTRY_NOT_OPEN(1_736, 409, Retry.NEVER, "The entry is matched, or was assigned differently"),
+    ENTRY_NOT_ASSIGNABLE(1_739, 422, Retry.NEVER, "The order has too little left, or is of another provider or mode"),
+    ENTRY_OPEN(1_742, 409, Retry.LATER, "The entry is open: assign it with POST /v1/psp/entries/assign"),
+    AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge");
 
     private final Terms terms;
 

@@ -66,6 +66,8 @@ public final class Payments implements ChannelState, ArchiveState {
                     Books.TABLES,
                     Ledger.TABLES,
                     StripeTables.TABLES,
+                    ProviderEntries.TABLES,
+                    List.of(Reconciliations.Accepted.ROWS),
                     List.of(
                             PaymentDetails.ROWS,
                             Seller.Closed.ROWS,
@@ -112,6 +114,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final Ledger ledger;
     public final Books books;
     public final StripeTables stripe;
+    public final ProviderEntries entries;
     public final Records<Payment.Id, PaymentDetails> details;
     public final Records<Dispute.Id, Dispute> disputes;
     public final Records<Payment.Id, SandboxCharge> sandboxCharges;
@@ -173,6 +176,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.books = new Books(source, this);
         this.ledger = new Ledger(source, postings, channels, books);
         this.stripe = new StripeTables(source, this);
+        this.entries = new ProviderEntries(source, this);
         this.details = PaymentDetails.ROWS.in(source);
         this.disputes = Dispute.ROWS.in(source);
         this.sandboxCharges = SandboxCharge.ROWS.in(source);

@@ -92,7 +92,8 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
         return dueNanos != Retry.NEVER
                 && !state.postings.contains(posting())
                 && state.books.isSorted(id.tenant())
-                && awaitedFeed(state).isEmpty();
+                && awaitedFeed(state).isEmpty()
+                && !state.entries.holds(this);
     }
 
     /**
@@ -133,8 +134,10 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
                 seller.money().format(amount),
                 seller.money().code(),
                 status,
-                open.flatMap(StripeRequest::lastResult)
-                        .or(() -> Optional.of(reason).filter(text -> !text.isEmpty())),
+                state.entries.holds(this)
+                        ? Optional.of("held by an open entry: see /v1/psp/entries?status=OPEN")
+                        : open.flatMap(StripeRequest::lastResult)
+                                .or(() -> Optional.of(reason).filter(text -> !text.isEmpty())),
                 open.flatMap(StripeRequest::retryAt),
                 standing.isManual(),
                 standing.accounts().psp().shown());

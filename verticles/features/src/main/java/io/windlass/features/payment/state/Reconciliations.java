@@ -17,6 +17,7 @@ public final class Reconciliations {
     final Records<Correction.Id, Correction> corrections;
     public final Records<Correction.Id, Correction.Adjustment> adjustments;
     public final Records<Integer, LastNight> nights;
+    public final Records<Accepted.Id, Accepted> accepted;
     public final GroupIndex<Reconciliation> byTenant;
     public final GroupIndex<Reconciliation> byStage;
 
@@ -32,7 +33,27 @@ public final class Reconciliations {
                 RecordTable.of("payment-nights", Integer.class, LastNight.class);
     }
 
+    /** A difference that later reconciliations leave out. */
+    public record Accepted(Id id) {
+        static final RecordTable<Id, Accepted> ROWS =
+                RecordTable.of("payment-accepted-mismatches", Id.class, Accepted.class);
+
+        /** Names a difference. That of an account lasts, so it has no day. */
+        public record Id(int tenant, long day, Mismatch.Kind kind, String reference, long difference, String currency) {
+            public static Id of(int tenant, UtcDay day, Mismatch one) {
+                return new Id(
+                        tenant,
+                        one.kind() == Mismatch.Kind.LEDGER ? 0 : day.number(),
+                        one.kind(),
+                        one.reference(),
+                        one.difference(),
+                        one.money().code());
+            }
+        }
+    }
+
     Reconciliations(TableSource source) {
+        this.accepted = Accepted.ROWS.in(source);
         this.all = Reconciliation.ROWS.in(source);
         this.kept = Kept.ROWS.in(source);
         this.mismatches = Mismatch.ROWS.in(source);
@@ -57,5 +78,12 @@ public final class Reconciliations {
             mismatches.put(one.with(new Mismatch.Id(id.tenant(), id.reconciliationId(), ++count), ""));
         }
         kept.put(new Kept(id, count));
+    }
+
+    /** Those of a day's mismatches that nobody has accepted. */
+    public List<Mismatch> unaccepted(int tenant, UtcDay day, List<Mismatch> found) {
+        return found.stream()
+                .filter(one -> !accepted.contains(Accepted.Id.of(tenant, day, one)))
+                .toList();
     }
 }

@@ -3,13 +3,20 @@ package io.windlass.features.payment.state;
 import io.windlass.features.payment.provider.StripeRequest;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 
 /**
  * The transfer of a payout to a connected account. The row of a failed payout stays for its reason.
  *
  * @param destination the seller's connected account at the time of the payout
+ * @param deferrals the refusals for lack of available funds; each takes a new idempotency key
  */
-public record StripeTransfer(Payout.Id id, String destination, Retry retry, String result) implements StripeRequest {
+public record StripeTransfer(
+        Payout.Id id,
+        String destination,
+        Retry retry,
+        String result,
+        @Since(4) int deferrals) implements StripeRequest {
     static final RecordTable<Payout.Id, StripeTransfer> ROWS =
             RecordTable.of("stripe-transfers", Payout.Id.class, StripeTransfer.class);
 
@@ -25,6 +32,6 @@ public record StripeTransfer(Payout.Id id, String destination, Retry retry, Stri
     }
 
     public StripeTransfer with(Retry next, String newResult) {
-        return new StripeTransfer(id, destination, next, newResult);
+        return new StripeTransfer(id, destination, next, newResult, deferrals);
     }
 }

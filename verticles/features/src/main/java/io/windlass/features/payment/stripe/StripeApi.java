@@ -44,6 +44,10 @@ record StripeApi(String url, String secretKey) {
         return url;
     }
 
+    HttpCall sessionsOf(String intent) {
+        return get("/v1/checkout/sessions?payment_intent=" + encoded(intent));
+    }
+
     HttpCall get(String path) {
         return call("GET", path, Map.of(), "");
     }

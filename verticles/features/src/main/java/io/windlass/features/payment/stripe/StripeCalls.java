@@ -2,47 +2,117 @@ package io.windlass.features.payment.stripe;
 
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.reports.EntryCommand;
+import io.windlass.features.payment.reports.ReportCommand;
+import io.windlass.features.payment.state.Dispute;
+import io.windlass.features.payment.state.FeedProgress;
+import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The due requests to Stripe, each with the key of the account that holds its money. */
-public record StripeCalls(Payments committed, PaymentSettings settings, Deadlines deadlines) {
-    /** The requests that the node has a key for. */
+/**
+ * The due requests to Stripe, each with the key of the account that holds its money. After a restore or a change of
+ * key, only the account's feed is read until it has caught up.
+ *
+ * @param incarnation changes with each restore
+ */
+public record StripeCalls(Payments committed, Deadlines deadlines, int incarnation) {
+    private static final int FEEDS_MAX = 10_000;
+    private static final int DISPUTES_MAX = 100;
+
+    /** The requests that may be sent. */
     public List<Effect<Payments>> effects() {
-        return Stream.concat(calls(), new StripeReportCalls(committed, settings, deadlines).feeds())
+        Set<StripeFeed.Id> feeds = new LinkedHashSet<>();
+        committed.stripe.feedsByTime.due(deadlines, FEEDS_MAX).forEach(feed -> feeds.add(feed.id()));
+        List<StripeCall> ready = new ArrayList<>();
+        calls().forEach(call -> {
+            Optional<StripeFeed> awaited = awaited(call.account());
+            if (awaited.isEmpty()) {
+                ready.add(call);
+            } else if (awaited.get().failures() == 0) {
+                feeds.add(call.account());
+            }
+        });
+        feeds.stream()
+                .filter(id -> committed.books.isSorted(id.tenant()))
+                .flatMap(id -> feed(id).stream())
+                .forEach(feed -> ready.add(feed.next(deadlines.nowNanos())));
+        return ready.stream()
                 .flatMap(call -> api(call.account())
                         .map(api -> new Effect<>(call.id(), () -> call.request().apply(api), call.then()))
                         .stream())
                 .toList();
     }
 
-    /**
-     * The failures of the other requests, which would otherwise stay due and crowd out the rest.
-     */
+    /** The failures of the other requests, which would otherwise stay due and crowd out the rest. */
     public List<Command<Payments>> failures() {
-        return calls().filter(call -> api(call.account()).isEmpty())
-                .map(call -> call.then()
-                        .apply(CallResult.failed(
-                                "no key of the account " + call.account().psp().word())))
+        return calls().flatMap(call -> obstacle(call.account()).map(CallResult::failed).map(call.then()).stream())
                 .toList();
+    }
+
+    private Optional<String> obstacle(StripeFeed.Id account) {
+        return api(account).isEmpty()
+                ? Optional.of("no key of the account " + account.psp().word())
+                : awaited(account)
+                        .filter(feed -> feed.failures() > 0)
+                        .map(feed -> Payment.Attempt.shortened("balance transactions: " + feed.result()));
+    }
+
+    /** Format 3 cannot note that it has caught up, so requests wait only once an event of format 4 is logged. */
+    private Optional<StripeFeed> awaited(StripeFeed.Id account) {
+        return feed(account)
+                .filter(one -> one.progress().isPresent() || committed.serials.areTimed())
+                .filter(one -> !one.isCaughtUp())
+                .map(FeedCall::feed);
+    }
+
+    private Optional<FeedCall> feed(StripeFeed.Id account) {
+        Optional<FeedProgress> progress = committed.entries.progress.find(account);
+
+        return api(account)
+                .map(api -> new FeedProgress.Reader(StripeApi.hash(0, api.secretKey()), incarnation))
+                .flatMap(reader -> committed
+                        .stripe
+                        .feeds
+                        .find(account)
+                        .map(feed -> new FeedCall(
+                                feed, progress, reader, committed.settings().stripe())));
     }
 
     private Stream<StripeCall> calls() {
         return Stream.of(
                         new StripeSessionCalls(committed, deadlines).all(),
                         new StripeMoneyCalls(committed, deadlines).all(),
-                        new StripeReportCalls(committed, settings, deadlines).disputes())
+                        committed.disputesByTime.due(deadlines, DISPUTES_MAX).stream()
+                                .map(this::lookUp))
                 .flatMap(calls -> calls);
+    }
+
+    private StripeCall lookUp(Dispute dispute) {
+        int attempt = dispute.retry().attempts();
+        return new StripeCall(
+                "dispute " + dispute.id() + "/" + attempt,
+                committed.stripe.feed(dispute.payment()),
+                api -> api.get("/v1/disputes/" + StripeApi.encoded(dispute.id().disputeId())),
+                result -> new EntryCommand.NoteEvidenceDue(
+                        new ReportCommand.NoteDisputeLookUp(
+                                dispute.id(), attempt, StripeObjects.dispute(result.members())),
+                        StripeObjects.nanos(result.members().object("evidence_details"), "due_by")
+                                .orElse(0L)));
     }
 
     /** Books of format 2 know no modes, so the node's key serves all their payments. */
     private Optional<StripeApi> api(StripeFeed.Id account) {
+        PaymentSettings settings = committed.settings();
         PaymentSettings.Stripe node = settings.stripe();
         if (account.psp().isOwn()) {
             return committed

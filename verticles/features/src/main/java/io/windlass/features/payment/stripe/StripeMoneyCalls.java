@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RefundStanding;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeTransfer;
@@ -55,8 +56,10 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                 committed.books.standing(refund).providerId(),
                 committed.books.isOpen(open.id().tenant()),
                 open.isOld(deadlines.nowNanos()));
+        boolean isConfirmed = committed.books.standing(refund).status() == RefundStanding.Status.SUCCEEDED;
         // A repeated POST would return the first answer, which stays pending.
-        if (answers.isOld
+        if (isConfirmed
+                || answers.isOld
                 || open.hasErred()
                 || !answers.providerId.isEmpty()
                 || open.result().equals(StripeAnswer.PENDING)) {
@@ -64,13 +67,16 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                     name,
                     answers.account,
                     api -> api.get(REFUNDS + "?limit=100&payment_intent=" + StripeApi.encoded(intent)),
-                    answers::ofList);
+                    isConfirmed ? answers::ofCheck : answers::ofList);
         }
         Denomination money = committed.payment(refund.payment()).money();
         Map<String, String> form = new LinkedHashMap<>();
         form.put("payment_intent", intent);
         form.put("amount", StripeMoney.text(money, refund.amount()));
         form.put("metadata[refund_id]", id);
+        if (committed.payment(refund.payment()).orders().size() > 1) {
+            form.put("metadata[order_id]", refund.orderId());
+        }
         return new StripeCall(
                 name,
                 answers.account,
@@ -100,16 +106,29 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
         }
 
         /** Format 2 made a failed refund again, so a list may have several under our id. */
-        Command<Payments> ofList(CallResult result) {
+        private Optional<ProviderReport> find(CallResult result) {
             String id = open.id().refundId();
-            Optional<ProviderReport> report = result.members().objects("data").stream()
+            return result.members().objects("data").stream()
                     .flatMap(one -> StripeObjects.refund(one).stream())
                     .filter(one -> providerId.isEmpty()
                             ? one.refundId().equals(id)
                             : one.providerId().equals(providerId))
                     .min(Comparator.comparing(one -> one.kind() == ProviderReport.Kind.REFUND_FAILED));
+        }
+
+        /** A confirmed refund that a reconciliation doubts stays as it is, unless Stripe says that it has failed. */
+        Command<Payments> ofCheck(CallResult result) {
+            return note(
+                    find(result).filter(one -> one.kind() == ProviderReport.Kind.REFUND_FAILED),
+                    new StripeAnswer(result.isSuccess(), false, false, StripeAnswer.reasonOf(result)));
+        }
+
+        Command<Payments> ofList(CallResult result) {
+            Optional<ProviderReport> report = find(result);
             if (providerId.isEmpty()) {
-                return note(report, StripeAnswer.ofList(result, "refund_id", id));
+                return note(
+                        report,
+                        StripeAnswer.ofList(result, "refund_id", open.id().refundId()));
             }
             return note(
                     report.filter(one -> one.kind() != ProviderReport.Kind.REFUND_PENDING),
@@ -143,9 +162,14 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
                 open.id().tenant(),
                 committed.books.standing(open.id()).accounts().psp());
         boolean isOld = open.isOld(deadlines.nowNanos());
-        if (isOld || open.hasErred()) {
+        boolean isUncovered = payout.isUncovered(committed);
+        if (isOld || open.hasErred() || isUncovered) {
             return new StripeCall(name, account, api -> api.get(TRANSFERS + "?transfer_group=" + group), result -> {
                 StripeAnswer answer = StripeAnswer.ofList(result, "payout_id", id);
+                if (isUncovered && answer.isAbsent()) {
+                    return note(
+                            open, new StripeAnswer(false, false, isOld, "the seller's balance no longer covers it"));
+                }
                 return note(open, isOld ? answer : answer.whileKeyLasts());
             });
         }
@@ -156,10 +180,12 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
         form.put("destination", open.destination());
         form.put("transfer_group", group);
         form.put("metadata[payout_id]", id);
+        form.put("metadata[seller_id]", payout.sellerId());
+        String key = open.deferrals() == 0 ? group : group + "-" + open.deferrals();
         return new StripeCall(
                 name,
                 account,
-                api -> api.post(TRANSFERS, group, form),
+                api -> api.post(TRANSFERS, key, form),
                 result -> note(open, StripeAnswer.ofCreation(result)));
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.features.payment.stripe;
 
 import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.ListedEntry;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.kernel.effect.JsonMembers;
@@ -11,6 +12,7 @@ import java.util.Optional;
 /** Reads Stripe's refunds, disputes and balance transactions. Unknown states give no report. */
 final class StripeObjects {
     private static final int ID_CHARS_MAX = 256;
+    private static final long SECOND = 1_000_000_000L;
 
     private static final Map<String, ProviderReport.Kind> REFUND_STATES = Map.of(
             "pending", ProviderReport.Kind.REFUND_PENDING,
@@ -105,6 +107,55 @@ final class StripeObjects {
                     StripeMoney.units(transaction, "fee"),
                     new BalanceEntry.Origin(id(transaction, "source"), subject, amount, reports));
         });
+    }
+
+    /** Reads a balance transaction with its source; {@code nowNanos} dates one that has no time. */
+    static Optional<ListedEntry> listed(JsonMembers transaction, int tenant, long nowNanos) {
+        JsonMembers source = transaction.object("source");
+        long created = nanos(transaction, "created").orElse(nowNanos);
+        return entry(transaction, source, tenant).map(entry -> {
+            JsonMembers metadata = source.object("metadata");
+            ListedEntry unknown = new ListedEntry(
+                    entry, created, ListedEntry.Owner.UNKNOWN, id(source, "transfer"), id(metadata, "order_id"), "");
+            boolean isNamed = !id(metadata, "tenant").isEmpty()
+                    || (unknown.isCharge() && id(metadata, "payment_id").isEmpty());
+            boolean hasParent = unknown.isTransfer()
+                    ? !unknown.reference().isEmpty()
+                    : !unknown.intent().isEmpty() && !isNamed;
+            return hasParent ? unknown : owned(unknown, source, tenant);
+        });
+    }
+
+    /** An entry with the owner and the ids that its charge, session or transfer names. */
+    static ListedEntry owned(ListedEntry listed, JsonMembers object, int tenant) {
+        JsonMembers metadata = object.object("metadata");
+        String paymentId = id(metadata, "tenant").isEmpty() ? "" : id(metadata, "payment_id");
+        String ours = listed.isTransfer() ? payoutId(object, tenant) : paymentId;
+        ListedEntry.Owner here = ours.isEmpty() ? ListedEntry.Owner.HOLDER : ListedEntry.Owner.READER;
+        ListedEntry.Owner owner = isForeign(object, tenant) ? ListedEntry.Owner.OTHER : here;
+        return listed.isTransfer()
+                ? new ListedEntry(
+                        listed.entry(),
+                        listed.createdAtNanos(),
+                        owner,
+                        ours.isEmpty() ? id(object, "id") : ours,
+                        id(metadata, "seller_id"),
+                        id(object, "destination"))
+                : new ListedEntry(listed.entry(), listed.createdAtNanos(), owner, ours, listed.party(), "");
+    }
+
+    /** The session of a payment intent in a list; without members if there is none. */
+    static JsonMembers session(JsonMembers list, String intent) {
+        return list.objects("data").stream()
+                .filter(one -> id(one, "payment_intent").equals(intent))
+                .findFirst()
+                .orElse(JsonMembers.NONE);
+    }
+
+    static Optional<Long> nanos(JsonMembers object, String name) {
+        return object.number(name)
+                .filter(seconds -> seconds > 0 && seconds < Long.MAX_VALUE / SECOND)
+                .map(seconds -> seconds * SECOND);
     }
 
     /** A charge has the metadata of its payment intent, and a transfer the group of its payout. */

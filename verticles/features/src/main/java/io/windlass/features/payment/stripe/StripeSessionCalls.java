@@ -3,11 +3,14 @@ package io.windlass.features.payment.stripe;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.reports.StripeCommand;
+import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.ListedEntry;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentStanding;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.StripeAnswer;
 import io.windlass.features.payment.state.StripeNews;
 import io.windlass.features.payment.state.StripeSession;
@@ -19,6 +22,8 @@ import io.windlass.kernel.rule.Deadlines;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The due requests that create, read and expire Checkout sessions at Stripe. */
@@ -29,6 +34,8 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
 
     /** The status while the same request is under way. */
     private static final int IN_USE = 409;
+
+    private static final Set<Integer> KEY_REFUSED = Set.of(401, 403);
 
     private static final String SESSIONS = "/v1/checkout/sessions";
 
@@ -51,10 +58,39 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
                     api -> api.get("/v1/payment_intents/" + StripeApi.encoded(session.intent())),
                     result -> noteCharge(session, standing.failure().doubtedCharge(), result));
         }
-        return new StripeCall(name, account, api -> call(api, session, payment), result -> note(session, result));
+        boolean isExpired = deadlines.nowNanos() > payment.checkout().expiresAtNanos();
+        Optional<String> lost = session.step() == Step.CREATE ? lostIntent(payment, account) : Optional.empty();
+        return lost.map(intent -> new StripeCall(
+                        name,
+                        account,
+                        api -> api.sessionsOf(intent),
+                        result -> note(
+                                session,
+                                result.isSuccess()
+                                        ? CallResult.of(
+                                                result.status(), StripeObjects.session(result.members(), intent))
+                                        : result,
+                                isExpired)))
+                .orElseGet(() -> new StripeCall(
+                        name, account, api -> call(api, session, payment), result -> note(session, result, isExpired)));
     }
 
-    private static StripeCommand note(StripeSession session, CallResult result) {
+    /** The intent with which the buyer has paid a session that a restore has lost. */
+    private Optional<String> lostIntent(Payment payment, StripeFeed.Id account) {
+        BalanceEntry.Amount amount = new BalanceEntry.Amount(payment.money(), payment.amount());
+        return committed.entries.isRestored(account)
+                ? committed.entries.linked(payment.id()).stream()
+                        .filter(ProviderEntry::isUnsettled)
+                        .map(ProviderEntry::listed)
+                        .filter(one ->
+                                one.isCharge() && one.entry().source().amount().equals(amount))
+                        .map(ListedEntry::intent)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** A refused key says nothing about the payment, and can be replaced until the page expires. */
+    private static StripeCommand note(StripeSession session, CallResult result, boolean isExpired) {
         StripeNews news = StripeNews.of(result.isSuccess() ? result.members() : JsonMembers.NONE);
         String reason = news.isExpired() && news.isComplete() ? StripeCommand.DEBIT_FAILED : "";
         String failure = result.isSuccess() ? reason : StripeAnswer.reasonOf(result);
@@ -62,7 +98,10 @@ record StripeSessionCalls(Payments committed, Deadlines deadlines) {
                 session.id(),
                 session.retry().attempts(),
                 result.isSuccess(),
-                result.isRefusal() && result.status() != IN_USE && !failure.endsWith(KEY_USED),
+                result.isRefusal()
+                        && result.status() != IN_USE
+                        && !failure.endsWith(KEY_USED)
+                        && (isExpired || !KEY_REFUSED.contains(result.status())),
                 news,
                 failure);
     }

@@ -12,13 +12,18 @@ import io.windlass.features.payment.refunds.RefundOrder;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.HttpCall;
+import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.contract.Members;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReconciliationTest {
@@ -50,7 +55,8 @@ class ReconciliationTest {
         for (int i = 0; i < 10; i++) {
             for (Effect<Payments> effect : shop.pass(Duration.ofSeconds(1))) {
                 if (effect.id().startsWith("audit")) {
-                    Answer.Accepted audit = (Answer.Accepted) shop.node.survey(new LedgerAudit(0));
+                    int offset = ((NodeCall) effect.call()).endpoint().endsWith("?offset=100") ? 100 : 0;
+                    Answer.Accepted audit = (Answer.Accepted) shop.node.survey(new LedgerAudit(0, offset));
                     shop.submit(effect.then().apply(StripeModel.ok(Members.of(audit.document()))));
                 }
             }
@@ -173,5 +179,142 @@ class ReconciliationTest {
                 "'lines':1101,'matched':1101,'mismatches':0,'date':'2027-01-15'",
                 "'date':'2027-01-16','stage':'finished'");
         assertEquals(3, shop.committed().reconciliations.all.count());
+    }
+
+    private String upload(String date, String rows) {
+        return shop.page("POST /v1/reconciliations", Map.of("date", date), HEADING + rows);
+    }
+
+    private void accept(String answer, int number) {
+        shop.page(
+                "POST " + MISMATCHES + "/{mismatch_id}/resolve",
+                Map.of("action", "accept", "reason", "known"),
+                "",
+                id(answer),
+                Integer.toString(number));
+    }
+
+    private HttpCall list(List<Map<String, Object>> entries) {
+        shop.pass(Duration.ofMinutes(5));
+        return shop.answer("feed", StripeModel.ok(Map.of("data", entries)));
+    }
+
+    private void session(String paid) {
+        shop.answer(
+                "session",
+                StripeModel.ok(
+                        Map.of("id", "cs_1", "status", "complete", "payment_status", paid, "payment_intent", "pi_1")));
+    }
+
+    @Test
+    void aDebitMatchesOnTheDayOfItsStartOnlyAndIsReadOnce() {
+        shop = new Shop(Shop.STRIPE);
+        shop.open("p-1", "o-1");
+        session("unpaid");
+        list(List.of(Map.of(
+                "id",
+                "txn_1",
+                "type",
+                "payment",
+                "amount",
+                3_000L,
+                "currency",
+                "usd",
+                "created",
+                1_800_000_900L,
+                "source",
+                Map.of("id", "py_1", "payment_intent", "pi_1", "amount", 3_000L))));
+        shop.book();
+        assertEquals(-3_000, shop.node.posted("provider:USD"));
+        assertHas(upload("2027-01-15", "charge,p-1,30.00,USD"), "'matched':1,'mismatches':0");
+        shop.pass(Duration.ofDays(1));
+        session("paid");
+        assertHas(list(List.of()).url(), "=1800000600");
+        shop.book();
+        work();
+        assertEquals(-3_000, shop.node.posted("provider:USD"));
+        assertHas(
+                shop.call("GET /v1/reconciliations", "limit", "1"),
+                "nightly",
+                "'lines':1,'matched':1,'mismatches':0,'date':'2027-01-15','stage':'finished'");
+        assertHas(upload("2027-01-16", ""), "'mismatches':0");
+        assertHas(upload("2027-01-16", "charge,p-1,30.00,USD"), "'matched':0,'mismatches':1");
+    }
+
+    @Test
+    void aRunReportsOpenEntriesAndChargesThatStripeLacks() {
+        shop = new Shop(Shop.STRIPE);
+        shop.open("p-1", "o-1");
+        session("paid");
+        shop.book();
+        String run = shop.call("POST /v1/reconciliations/run");
+        list(List.of(Map.of("id", "txn_1", "type", "topup", "amount", 5L, "currency", "usd")));
+        work();
+        assertHas(
+                shop.page("GET " + MISMATCHES, Map.of(), "", id(run)),
+                "'open','reference':'txn_1'",
+                "'missing-there','reference':'p-1'");
+        assertHas(correct(run, 1), "entry-open");
+        correct(run, 2);
+        shop.answer("session", StripeModel.ok(Map.of("status", "succeeded")));
+        assertHas(shop.show("p-1"), "'status':'SUCCEEDED'");
+        correct(upload(HEADING), 1);
+        shop.answer("session", StripeModel.ok(Map.of("status", "canceled")));
+        assertHas(shop.show("p-1"), "'status':'FAILED'");
+    }
+
+    @Test
+    void aFileFailsARefundOnlyIfStripeAgrees() {
+        shop = new Shop(Shop.STRIPE);
+        shop.open("p-1", "o-1");
+        session("paid");
+        shop.refund("p-1", "o-1", "r-1", "10.00");
+        shop.answer("refund", StripeModel.ok(Map.of("id", "re_1")));
+        for (String status : List.of("succeeded", "failed")) {
+            correct(upload(HEADING + "charge,p-1,30.00,USD"), 1);
+            shop.answer("refund", StripeModel.ok(Map.of("data", List.of(Map.of("id", "re_1", "status", status)))));
+            assertHas(shop.call("GET /v1/refunds"), status.toUpperCase(Locale.ROOT));
+            assertEquals(0, shop.committed().refunding.count());
+        }
+    }
+
+    @Test
+    void noMismatchIsCutOffAndAnAcceptedOneStaysAway() {
+        String rows = IntStream.rangeClosed(1, 1_001)
+                .mapToObj(i -> "charge,x" + i + ",1.00,USD\n")
+                .collect(Collectors.joining());
+        String first = upload("2027-01-15", rows);
+        assertHas(shop.page("GET " + MISMATCHES, Map.of("after", "1000"), "", id(first)), "'x1001'");
+        accept(first, 1_001);
+        assertHas(upload("2027-01-15", rows), "'mismatches':1000");
+        assertHas(upload("2027-01-15", "charge,x1001,2.00,USD"), "'mismatches':1,");
+    }
+
+    @Test
+    void aRunTakesAllPagesOfTheAudit() {
+        for (int i = 0; i < 51; i++) {
+            shop.call("PUT /v1/sellers/{seller_id}", "seller_id", "t" + i, "name", "T", "currency", "USD");
+            shop.book();
+            new Requests<>(shop.node, shop.node.wallet)
+                    .call(
+                            "POST /v1/transfers",
+                            "transaction_id",
+                            "t-" + i,
+                            "from_account",
+                            "payments:pending:t" + i,
+                            "to_account",
+                            "payments:payable:t" + i,
+                            "amount",
+                            "4",
+                            "currency",
+                            "USD");
+        }
+        String run = shop.call("POST /v1/reconciliations/run");
+        work();
+        accept(run, 1);
+        accept(run, 102);
+        shop.call("POST /v1/reconciliations/run");
+        work();
+        assertHas(shop.call("GET /v1/reconciliations"), "'mismatches':102", "'mismatches':100");
     }
 }

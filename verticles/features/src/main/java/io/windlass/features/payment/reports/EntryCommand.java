@@ -1,0 +1,195 @@
+package io.windlass.features.payment.reports;
+
+import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.provider.StripeFeed;
+import io.windlass.features.payment.state.BalanceEntry;
+import io.windlass.features.payment.state.FeedProgress;
+import io.windlass.features.payment.state.ListedEntry;
+import io.windlass.features.payment.state.Order;
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentRejection;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.features.payment.state.ProviderEntry;
+import io.windlass.features.payment.state.ProviderEntry.Match;
+import io.windlass.features.payment.state.ProviderEntry.Status;
+import io.windlass.features.payment.state.Seller;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Commands that record and assign the entries of Stripe. */
+public sealed interface EntryCommand extends PaymentCommand {
+    /**
+     * Records an answer for a feed. Sent by the node.
+     *
+     * @param page empty for the answer to a look-up
+     * @param isHolder whether the tenant books the entries that no node has caused
+     */
+    @Message(value = 0x0740, format = 4)
+    record NoteEntries(
+            StripeFeed.Id id,
+            int attempt,
+            FeedProgress.Reader reader,
+            Optional<StripeFeed.Reading> page,
+            List<ListedEntry> entries,
+            boolean isHolder,
+            int pollSeconds)
+            implements EntryCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            if (state.stripe
+                    .feeds
+                    .find(id)
+                    .filter(feed -> feed.retry().attempts() == attempt)
+                    .isEmpty()) {
+                return PaymentCommand.nothing();
+            }
+            // Rounds overlap, and the log need not keep an entry more than once.
+            List<ListedEntry> news =
+                    entries.stream().filter(one -> isNews(state, one)).toList();
+            EntryEvent noted = new EntryEvent.EntriesNoted(
+                    new NoteEntries(id, attempt, reader, page, news, isHolder, pollSeconds));
+            if (state.entries.progress.contains(id)) {
+                return Outcome.logged(noted);
+            }
+            List<BalanceEntry> unbooked = entries.stream()
+                    .map(ListedEntry::entry)
+                    .filter(one -> !state.stripe.isBooked(id, one.entryId()))
+                    .toList();
+            return Outcome.preferring(
+                    noted,
+                    new ReportEvent.FeedPageNoted(new ReportCommand.NoteFeedPage(
+                            id, attempt, page.orElseThrow(), unbooked, isHolder, pollSeconds)));
+        }
+
+        private boolean isNews(Payments state, ListedEntry listed) {
+            String entryId = listed.entry().entryId();
+            if (state.entries.all.contains(new ProviderEntry.Id(id.tenant(), entryId))) {
+                return false;
+            }
+            return state.stripe.isBooked(id, entryId)
+                    ? state.stripe.payment(id, listed.intent()).isPresent()
+                    : page.isEmpty() || owner(state, listed) != ListedEntry.Owner.OTHER;
+        }
+
+        /** The owner by the books, or else by the metadata; never the holder. */
+        ListedEntry.Owner owner(Payments state, ListedEntry listed) {
+            if (state.stripe.payment(id, listed.intent()).isPresent()) {
+                return ListedEntry.Owner.READER;
+            }
+            ListedEntry.Owner holder = isHolder ? ListedEntry.Owner.READER : ListedEntry.Owner.OTHER;
+            return listed.owner() == ListedEntry.Owner.HOLDER ? holder : listed.owner();
+        }
+    }
+
+    /** Says whose money an open entry is. */
+    @Message(value = 0x0743, format = 4)
+    record AssignEntry(
+            ProviderEntry.Id id,
+
+            @Property(value = "The order that gets or bears it.", example = "o-1")
+            Optional<String> orderId,
+
+            @Property(value = "The seller that gets or bears it.", example = "s1")
+            Optional<String> sellerId,
+
+            @Property(value = "Whether the money stays where it is booked.", defaultValue = "false")
+            boolean accept,
+
+            @Property(value = "The reason.", example = "a damaged book", min = 1, max = 500)
+            String reason)
+            implements EntryCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Optional<ProviderEntry> found = state.entries.all.find(id);
+            if (found.isEmpty()) {
+                return Outcome.refused(PaymentRejection.ENTRY_NOT_FOUND);
+            }
+            if (Stream.of(orderId.isPresent(), sellerId.isPresent(), accept)
+                            .filter(named -> named)
+                            .count()
+                    != 1) {
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD, "order_id", "send exactly one of order_id, seller_id and accept"));
+            }
+            ProviderEntry entry = found.get();
+            if (!entry.isOpen()) {
+                return isRepeated(entry.match())
+                        ? PaymentCommand.done(entry.shown())
+                        : Outcome.refused(PaymentRejection.ENTRY_NOT_OPEN);
+            }
+            return refusal(state, entry)
+                    .map(Outcome::<Payments>refused)
+                    .orElseGet(() -> Outcome.logged(new EntryEvent.EntryAssigned(this)));
+        }
+
+        private boolean isRepeated(Match match) {
+            return match.status() == Status.ASSIGNED
+                    && match.sellerIds().equals(sellerId.stream().toList())
+                    && match.orderId().equals(orderId.orElse(""));
+        }
+
+        private Optional<PaymentRejection> refusal(Payments state, ProviderEntry entry) {
+            if (accept) {
+                return Optional.empty();
+            }
+            Optional<Payment> payment = payment(state);
+            Optional<Denomination> money = sellerId.isEmpty()
+                    ? payment.map(Payment::money)
+                    : state.sellers
+                            .find(new Seller.Id(id.tenant(), sellerId.get()))
+                            .map(Seller::money);
+            if (money.isEmpty()) {
+                return Optional.of(
+                        sellerId.isEmpty() ? PaymentRejection.ORDER_NOT_FOUND : PaymentRejection.SELLER_NOT_FOUND);
+            }
+            if (payment.filter(one -> !one.isPaid()).isPresent()) {
+                return Optional.of(PaymentRejection.PAYMENT_NOT_PAID);
+            }
+            if (!money.get().equals(entry.gross().money())) {
+                return Optional.of(PaymentRejection.CURRENCY_MISMATCH);
+            }
+            return payment.filter(one -> state.books.standing(one).psp() != entry.psp()
+                            || orderId.flatMap(one::order).orElseThrow().left()
+                                    < -entry.gross().units())
+                    .map(one -> PaymentRejection.ENTRY_NOT_ASSIGNABLE);
+        }
+
+        Optional<Payment> payment(Payments state) {
+            return orderId.flatMap(order -> state.places.find(new Order.Id(id.tenant(), order)))
+                    .map(place -> state.payment(place.payment()));
+        }
+    }
+
+    /** Sets the balance that the provider had before the first entry, in minor units. */
+    @Message(value = 0x0746, format = 4)
+    record SetOpeningBalance(int tenant, Psp ofNode, Denomination money, long units) implements EntryCommand, AddsRows {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            return state.stripe.psp(tenant, ofNode) == Psp.NONE
+                    ? Outcome.refused(PaymentRejection.NO_PROVIDER)
+                    : Outcome.logged(new EntryEvent.OpeningBalanceSet(this));
+        }
+    }
+
+    /** Records a look-up of a dispute with its deadline for evidence. Sent by the node. */
+    @Message(value = 0x0749, format = 4)
+    record NoteEvidenceDue(ReportCommand.NoteDisputeLookUp lookUp, long dueNanos) implements EntryCommand {
+        @Override
+        public Outcome<Payments> decide(Payments state, Moment moment) {
+            Outcome<Payments> outcome = lookUp.decide(state, moment);
+            return dueNanos != 0 && outcome instanceof Outcome.Logged<Payments> logged
+                    ? logged.preferablyWith(new EntryEvent.EvidenceDueNoted(this))
+                    : outcome;
+        }
+    }
+}
