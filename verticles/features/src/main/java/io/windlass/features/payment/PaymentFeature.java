@@ -1,6 +1,7 @@
 package io.windlass.features.payment;
 
 import io.windlass.features.payment.api.PaymentEndpoints;
+import io.windlass.features.payment.api.PaymentTotals;
 import io.windlass.features.payment.charges.ShopCommand;
 import io.windlass.features.payment.charges.ShopEvent;
 import io.windlass.features.payment.modes.ModeCommand;
@@ -66,6 +67,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -93,6 +95,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                                     EntryCommand.class,
                                     FaultCommand.class,
                                     Serials.TimeSerials.class,
+                                    Serials.ReviseRules.class,
                                     SettleTransfer.class)
                                     .stream(),
                             Stream.concat(
@@ -117,6 +120,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                             EntryEvent.class,
                             FaultEvent.class,
                             Serials.SerialsTimed.class,
+                            Serials.RulesRevised.class,
                             TransferSettled.class)
                             .stream(),
                     Stream.concat(
@@ -154,6 +158,11 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
         return incarnation.getAsInt() != 0;
     }
 
+    /** See {@link PaymentTotals#of}. */
+    public Map<String, Long> totals(Payments committed, Deadlines deadlines) {
+        return PaymentTotals.of(committed, deadlines);
+    }
+
     @Override
     public String name() {
         return "payment";
@@ -171,7 +180,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
 
     @Override
     public AccessRules access() {
-        return AccessRules.of("payments");
+        return AccessRules.of("payments").needing("wallet", "to_account");
     }
 
     @Override
@@ -239,6 +248,10 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                 .forEach(one -> due.add(
                         new PostingCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
+        committed
+                .sellersByPayout
+                .due(0, deadlines, DUE_MAX)
+                .forEach(one -> due.add(new PayoutCommand.RunSchedule(one.id(), settings.psp())));
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));

@@ -150,7 +150,7 @@ public record Dispute(
      * A copy with the next look-up. A loss moves no money, so no balance transaction reports it.
      */
     public Dispute polled(Payments state, Moment moment) {
-        boolean isAwaited = (status == Status.INQUIRY || status == Status.OPEN) && state.sessions.contains(payment());
+        boolean isAwaited = isUndecided() && state.sessions.contains(payment());
         // The first look-up brings the deadline for evidence.
         boolean isFirst = retry.attempts() == 0 && state.entries.progress.contains(state.stripe.feed(payment()));
         Retry next = isAwaited
@@ -165,5 +165,9 @@ public record Dispute(
 
     public Dispute withEvidenceDue(long nanos) {
         return new Dispute(id, paymentId, amount, status, reason, fee, sequence, retry, nanos);
+    }
+
+    boolean isUndecided() {
+        return status == Status.INQUIRY || status == Status.OPEN;
     }
 }
