@@ -2,6 +2,7 @@ package io.windlass.server.simulation.cluster;
 
 import io.windlass.features.hotel.StayRun;
 import io.windlass.features.payment.PaymentRun;
+import io.windlass.features.payment.RestoreRun;
 import io.windlass.server.simulation.Simulation;
 import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
@@ -48,8 +49,14 @@ public final class SimulationMain {
                 : ClusterSimulation.run(seed, nodes, new Lending.Honest());
     }
 
+<<<<<<< ours
     private static Result payments(String kind, long seed) {
         PaymentRun.Summary run = kind.equals("stays") ? StayRun.of(seed) : PaymentRun.of(seed);
         return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
+=======
+    private static Result payments(long seed) {
+        PaymentRun.Summary run = PaymentRun.of(seed);
+        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure().or(() -> RestoreRun.of(seed)));
+>>>>>>> theirs
     }
 }

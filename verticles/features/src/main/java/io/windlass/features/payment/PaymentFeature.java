@@ -25,6 +25,8 @@ import io.windlass.features.payment.reconciliation.Upload;
 import io.windlass.features.payment.refunds.RefundCommand;
 import io.windlass.features.payment.refunds.RefundEvent;
 import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.reports.EntryCommand;
+import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.reports.ReportCommand;
 import io.windlass.features.payment.reports.ReportEvent;
 import io.windlass.features.payment.reports.StripeCommand;
@@ -90,6 +92,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                                     RunCommand.class,
                                     ModeCommand.class,
                                     ReportCommand.class,
+                                    EntryCommand.class,
                                     FaultCommand.class,
                                     Serials.TimeSerials.class,
                                     Serials.ReviseRules.class,
@@ -114,6 +117,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                             RunEvent.class,
                             ModeEvent.class,
                             ReportEvent.class,
+                            EntryEvent.class,
                             FaultEvent.class,
                             Serials.SerialsTimed.class,
                             Serials.RulesRevised.class,
@@ -234,8 +238,9 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                 .due(0, deadlines, DUE_MAX)
                 .forEach(one ->
                         due.add(new ProviderCommand.LookUp(one.id(), one.retry().attempts())));
-        committed.payoutsByTime.due(deadlines, DUE_MAX).stream()
+        committed.payoutsByTime.due(deadlines, Integer.MAX_VALUE).stream()
                 .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, deadlines.nowNanos()))
+                .limit(DUE_MAX)
                 .forEach(one -> due.add(new PayoutCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
@@ -248,7 +253,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
                 .due(0, deadlines, DUE_MAX)
                 .forEach(one -> due.add(new PayoutCommand.RunSchedule(one.id(), settings.psp())));
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
-        due.addAll(new StripeCalls(committed, settings, deadlines).failures());
+        due.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).failures());
         due.addAll(ModeCommand.due(committed, settings.psp()));
         due.addAll(committed.archive().due(deadlines));
         return due;
@@ -269,7 +274,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
         List<Effect<Payments>> effects = new ArrayList<>(new PaymentEffects(committed, settings, deadlines).all());
         effects.addAll(RiskCalls.effects(committed, deadlines));
         effects.addAll(new ReconciliationSteps(committed, deadlines).effects());
-        effects.addAll(new StripeCalls(committed, settings, deadlines).effects());
+        effects.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).effects());
         return effects;
     }
 }

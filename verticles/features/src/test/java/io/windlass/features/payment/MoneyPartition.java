@@ -22,6 +22,7 @@ import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,6 +41,7 @@ public final class MoneyPartition {
     private final Tables tables;
     private final Aged aged;
     private final List<Event<?>> log = new ArrayList<>();
+    private final List<Consumer<MoneyPartition>> replays = new ArrayList<>();
     private int committedCount;
 
     /** Whether outcomes log their fallback, as they do beside an older release. */
@@ -83,11 +85,16 @@ public final class MoneyPartition {
             }
             Outcome.Logged<S> logged = (Outcome.Logged<S>) outcome;
             List<Event<S>> events = isUpgrading && !logged.fallback().isEmpty() ? logged.fallback() : logged.events();
-            for (Event<S> event : events) {
-                log.add(event);
-                event.evolve(decided, moment(log.size()));
-            }
+            events.forEach(event -> apply(event, moment(log.size() + 1)));
             return () -> events.get(events.size() - 1).answer(decided, moment(log.size()));
+        }
+
+        @SuppressWarnings("unchecked")
+        private void apply(Event<?> event, Moment moment) {
+            log.add(event);
+            replays.add(
+                    other -> (feature instanceof PaymentFeature ? other.payments : other.wallet).apply(event, moment));
+            ((Event<S>) event).evolve(decided, moment);
         }
 
         /** Runs a reader of committed rows, also of those in files. */
@@ -137,8 +144,18 @@ public final class MoneyPartition {
         }
     }
 
+    /** A partition at the same time that has only the first {@code events} of the log. */
+    MoneyPartition restored(PaymentFeature feature, int events) {
+        MoneyPartition other = new MoneyPartition(feature);
+        replays.subList(other.log.size(), events).forEach(replay -> replay.accept(other));
+        other.nowNanos = nowNanos;
+        other.commit();
+        return other;
+    }
+
     void kill() {
         tables.drop();
+        replays.subList(committedCount, log.size()).clear();
         log.subList(committedCount, log.size()).clear();
     }
 

@@ -6,6 +6,7 @@ import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Purpose;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.payment.state.RefundStanding;
 import io.windlass.features.payment.state.StripeSession.Refunding;
 import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.wallet.orders.TransferOrder;
@@ -46,6 +47,10 @@ public sealed interface RefundEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Refund refund = state.refunds.find(cause.id()).orElseThrow();
+            if (cause.isDone() && state.books.standing(refund).status() == RefundStanding.Status.SUCCEEDED) {
+                state.refunding.remove(cause.id());
+                return;
+            }
             if (cause.isDone()) {
                 new Refunds(state, moment).succeed(refund);
                 return;
