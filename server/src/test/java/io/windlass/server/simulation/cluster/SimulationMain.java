@@ -49,14 +49,15 @@ public final class SimulationMain {
                 : ClusterSimulation.run(seed, nodes, new Lending.Honest());
     }
 
-<<<<<<< ours
     private static Result payments(String kind, long seed) {
-        PaymentRun.Summary run = kind.equals("stays") ? StayRun.of(seed) : PaymentRun.of(seed);
-        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
-=======
-    private static Result payments(long seed) {
-        PaymentRun.Summary run = PaymentRun.of(seed);
-        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure().or(() -> RestoreRun.of(seed)));
->>>>>>> theirs
+        boolean isStay = kind.equals("stays");
+        PaymentRun.Summary run = isStay ? StayRun.of(seed) : PaymentRun.of(seed);
+        return new Result(
+                seed,
+                run.digest(),
+                run.nanos(),
+                run.events(),
+                1 + run.kills(),
+                isStay ? run.failure() : run.failure().or(() -> RestoreRun.of(seed)));
     }
 }
