@@ -75,6 +75,13 @@ class HotelContractTest {
         eventsOfPaidStays().forEach(event -> events.remove(event.getClass().getSimpleName()));
         Set<String> answers = FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
         answers.removeAll(answersOfTaxedStays());
+        House house = House.with(1, "100", "ann");
+        String id = house.draft("2027-03-01", "2027-03-02");
+        house.pay(id, "ann");
+        answers.remove("POST /v1/reservations " + house.pay(id, "ann").split(" ", 2)[0]);
+        List.of("cancel", "erase-guest")
+                .forEach(action -> answers.remove(
+                        House.ACTION + action + " " + house.act(id, action).split(" ", 2)[0]));
         // The list that a removal answers with is empty, so its items have no members to meet.
         answers.removeIf(name -> name.startsWith("DELETE /v1/hotels/{hotel_id}/taxes taxes "));
         for (int seed = 1; seed <= 90 && !(events.isEmpty() && answers.isEmpty()); seed++) {

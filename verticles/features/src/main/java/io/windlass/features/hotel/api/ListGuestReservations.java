@@ -6,18 +6,15 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
-import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
@@ -37,7 +34,7 @@ final class ListGuestReservations implements Plan<Hotels> {
     private final Asked asked;
 
     /** The request. */
-    private record Asked(
+    record Asked(
             @Tenant int tenant,
 
             @Property(value = "The guest's email address, in any case.", example = "ann@example.org")
@@ -113,17 +110,8 @@ final class ListGuestReservations implements Plan<Hotels> {
         this.asked = asked;
     }
 
-    static Endpoint<Hotels> endpoint(String path) {
-        return RecordEndpoint.get(627, path, Endpoint.Scope.READ, "Lists all reservations, or those of a guest")
-                .serves(
-                        Asked.class,
-                        form -> new Verb.Ask<Hotels>(
-                                RecordEndpoint.result(GuestReservations.class),
-                                request -> of(form.read(request), request)));
-    }
-
     /** An end user lists its own reservations, or those that its account has paid. */
-    private static Read<ListGuestReservations> of(Asked asked, Request request) {
+    static Read<ListGuestReservations> of(Asked asked, Request request) {
         if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
             return Senders.user(request, asked.user)
                     .then(user -> Read.good(new ListGuestReservations(new Asked(

@@ -66,7 +66,7 @@ public final class ReservationEndpoints {
                 ReservationWatcher.endpoint(PATH + "/live"),
                 Cancellations.ENDPOINT,
                 ListStuckRefunds.ENDPOINT,
-                ListGuestReservations.endpoint(ALL_PATH));
+                list());
     }
 
     private ReservationEndpoints() {}
@@ -89,5 +89,14 @@ public final class ReservationEndpoints {
         return Read.good(request.find(KEY)
                 .map(key -> new Verb.Intent<>(route, new MakeDraftOnce(CommandId.of(key), draft)))
                 .orElseGet(() -> new Verb.Intent<>(route, draft)));
+    }
+
+    private static Endpoint<Hotels> list() {
+        return get(627, ALL_PATH, READ, "Lists all reservations, or those of a guest")
+                .serves(
+                        ListGuestReservations.Asked.class,
+                        form -> new Verb.Ask<Hotels>(
+                                RecordEndpoint.result(ListGuestReservations.GuestReservations.class),
+                                request -> ListGuestReservations.of(form.read(request), request)));
     }
 }

@@ -1,25 +1,17 @@
 package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.billing.AmendStay;
-import io.windlass.features.hotel.billing.Amendment;
 import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.rules.ChangeReservation;
-import io.windlass.features.hotel.rules.Rebooking;
 import io.windlass.features.hotel.rules.RequestedChange;
 import io.windlass.features.hotel.rules.StayCommand;
 import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Charges;
-import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
-import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.hotel.state.Tax;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
-import io.windlass.features.wallet.orders.AmountType;
-import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -30,12 +22,9 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,31 +40,6 @@ public final class StayEndpoints {
 
             @Property(value = "The account that gets the refused refunds.", example = "alice")
             Optional<String> accountId) {}
-
-    /** A request to price a change. */
-    private record Simulating(
-            Reservation.Id id,
-            Rebooking.Wish wish,
-
-            @Property(example = "guest", pattern = "^(guest|hotel)$")
-            Optional<String> by) {}
-
-    /** The price of a change. */
-    record Quote(
-            Reservation.Id id,
-
-            @Property(value = "The price after the change.", example = "450.00", type = AmountType.class)
-            String total,
-
-            @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
-            String difference,
-
-            @Property("The price of each night.") List<HotelDocuments.NightRate> nights,
-            Tax.Lines lines,
-
-            @Property(value = "The part of the total that the policy keeps of cancelled nights.", example = "0.00")
-            String changeFees)
-            implements RecordDocument {}
 
     private StayEndpoints() {}
 
@@ -95,16 +59,7 @@ public final class StayEndpoints {
                                 RecordEndpoint.result(HotelDocuments.ChangedStay.class),
                                 successes,
                                 request -> change(request, payments))),
-                RecordEndpoint.post(
-                                629, PATH + "/change/simulate", Endpoint.Scope.READ, "Previews the price of a change")
-                        .<Hotels, Simulating>asks(
-                                Simulating.class,
-                                Quote.class,
-                                (asked, request) -> (committed, now) -> new Finding.Found<>(quote(
-                                        committed,
-                                        asked,
-                                        Math.max(now.timeNanos(), request.timeNanos()),
-                                        request.writes(Bill.FORMAT)))),
+                ChangeQuotes.ENDPOINT,
                 attendance(630, "/check-in", "Checks the guest in", Reservation.Status.CHECKED_IN),
                 attendance(631, "/check-out", "Checks the guest out", Reservation.Status.CHECKED_OUT),
                 attendance(632, "/no-show", "Records that the guest has not come", Reservation.Status.NO_SHOW),
@@ -172,33 +127,5 @@ public final class StayEndpoints {
                     ? new BillCommand.RefundAgain(asked.id, account)
                     : new StayCommand.RepeatRefunds(asked.id, account);
         });
-    }
-
-    private static Answer quote(Hotels committed, Simulating asked, long nowNanos, boolean hasBills) {
-        Optional<Reservation> now = committed.reservations.find(asked.id);
-        if (now.isEmpty()) {
-            return Answer.rejected(HotelRejection.RESERVATION_NOT_FOUND);
-        }
-        Bill bill = committed.bill(now.get());
-        LocalDate today = committed.today(asked.id, nowNanos);
-        Rebooking rebooking = new Rebooking(
-                committed, now.get(), asked.wish, hasBills ? Amendment.firstOpen(bill, today) : LocalDate.EPOCH);
-        Optional<Answer> refusal = rebooking.refusal(nowNanos);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        Folio.Target target = rebooking.target();
-        Amendment next = hasBills
-                ? Amendment.of(committed, now.get(), target, today, asked.by.equals(Optional.of("hotel")))
-                : new Amendment(target, Charges.of(target, List.of(), true));
-        long total = next.charges().total(bill.taxes());
-        Denomination money = committed.money(asked.id);
-        return Answer.done(new Quote(
-                asked.id,
-                money.format(total),
-                money.format(total - bill.total()),
-                HotelDocuments.rates(next.target().nights(), money),
-                next.charges().taxLines(bill.taxes(), money),
-                money.format(next.charges().fees())));
     }
 }

@@ -6,7 +6,6 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
-import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
@@ -226,7 +225,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public void announce(Reservation.Id id, String event, Moment moment) {
         Optional<Tidings.Snapshot> snapshot = bills.find(id)
                 .map(bill -> new Tidings.Snapshot(reservations.find(id).orElseThrow(), bill));
-        tidings.put(new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()), snapshot));
+        tidings.put(Tidings.of(id, event, moment, snapshot));
     }
 
     /** The address where the guest pays. */

@@ -6,6 +6,7 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -37,6 +38,10 @@ public record Tidings(
             case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
             case DRAFT, PENDING, EXPIRED -> Optional.empty();
         };
+    }
+
+    static Tidings of(Reservation.Id id, String event, Moment moment, Optional<Snapshot> snapshot) {
+        return new Tidings(moment.sequence(), id, event, Retry.now(moment.timeNanos()), snapshot);
     }
 
     /** Whether it tells of a cancellation whose refund by card may still turn out lower. */

@@ -6,6 +6,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.kernel.rule.Command;
@@ -110,8 +111,11 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
     }
 
     /** A command of the ordering feature, which payments write but never decide. */
-    private record Telling(int type, Arrival arrival, PaymentOutcome outcome, Optional<Standing> standing)
-            implements Command<Payments> {
+    private record Telling(
+            int type,
+            Arrival arrival,
+            PaymentOutcome outcome,
+            @Since(4) Optional<Standing> standing) implements Command<Payments> {
         @Override
         public void write(Sink sink) {
             arrival.write(sink);

@@ -1,0 +1,95 @@
+package io.windlass.features.hotel.api;
+
+import io.windlass.features.hotel.billing.Amendment;
+import io.windlass.features.hotel.rules.Rebooking;
+import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.state.Charges;
+import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
+import io.windlass.features.hotel.state.Hotels;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.features.hotel.state.Tax;
+import io.windlass.features.wallet.orders.AmountType;
+import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.RecordEndpoint;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoint that previews the price of a change. */
+final class ChangeQuotes {
+    static final Endpoint<Hotels> ENDPOINT = RecordEndpoint.post(
+                    629,
+                    ReservationEndpoints.PATH + "/change/simulate",
+                    Endpoint.Scope.READ,
+                    "Previews the price of a change")
+            .<Hotels, Simulating>asks(
+                    Simulating.class,
+                    Quote.class,
+                    (asked, request) -> (committed, now) -> new Finding.Found<>(quote(
+                            committed,
+                            asked,
+                            Math.max(now.timeNanos(), request.timeNanos()),
+                            request.writes(Bill.FORMAT))));
+
+    /** A request to price a change. */
+    private record Simulating(
+            Reservation.Id id,
+            Rebooking.Wish wish,
+
+            @Property(example = "guest", pattern = "^(guest|hotel)$")
+            Optional<String> by) {}
+
+    /** The price of a change. */
+    record Quote(
+            Reservation.Id id,
+
+            @Property(value = "The price after the change.", example = "450.00", type = AmountType.class)
+            String total,
+
+            @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
+            String difference,
+
+            @Property("The price of each night.") List<HotelDocuments.NightRate> nights,
+            Tax.Lines lines,
+
+            @Property(value = "The part of the total that the policy keeps of cancelled nights.", example = "0.00")
+            String changeFees)
+            implements RecordDocument {}
+
+    private ChangeQuotes() {}
+
+    private static Answer quote(Hotels committed, Simulating asked, long nowNanos, boolean hasBills) {
+        Optional<Reservation> now = committed.reservations.find(asked.id);
+        if (now.isEmpty()) {
+            return Answer.rejected(HotelRejection.RESERVATION_NOT_FOUND);
+        }
+        Bill bill = committed.bill(now.get());
+        LocalDate today = committed.today(asked.id, nowNanos);
+        Rebooking rebooking = new Rebooking(
+                committed, now.get(), asked.wish, hasBills ? Amendment.firstOpen(bill, today) : LocalDate.EPOCH);
+        Optional<Answer> refusal = rebooking.refusal(nowNanos);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Folio.Target target = rebooking.target();
+        Amendment next = hasBills
+                ? Amendment.of(committed, now.get(), target, today, asked.by.equals(Optional.of("hotel")))
+                : new Amendment(target, Charges.of(target, List.of(), true));
+        long total = next.charges().total(bill.taxes());
+        Denomination money = committed.money(asked.id);
+        return Answer.done(new Quote(
+                asked.id,
+                money.format(total),
+                money.format(total - bill.total()),
+                HotelDocuments.rates(next.target().nights(), money),
+                next.charges().taxLines(bill.taxes(), money),
+                money.format(next.charges().fees())));
+    }
+}
