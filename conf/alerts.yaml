@@ -112,6 +112,14 @@ groups:
           summary: "A webhook has given up events"
           description: "GET /v1/webhooks/ID/status counts them. Mend the receiver, then resend or rewind."
 
+      - alert: WindlassProviderEntriesOpen
+        expr: windlass_psp_entries_open > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $value }} entries of the payment provider are open"
+          description: "They may hold payouts. GET /v1/psp/entries?status=OPEN lists them for each tenant."
+
       - alert: WindlassPaymentsStuck
         expr: windlass_payments_stuck > 0
         for: 15m

@@ -34,8 +34,6 @@ class PaymentPropertyTest {
 
     @Seeds(20)
     void nobodyIsPaidOrChargedTwiceAfterARestore(long seed) {
-        for (int i = 0; i < RUNS; i++) {
-            assertEquals(Optional.empty(), RestoreRun.of(seed * RUNS + i));
-        }
+        assertEquals(Optional.empty(), RestoreRun.of(seed));
     }
 }

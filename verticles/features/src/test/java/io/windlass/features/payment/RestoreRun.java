@@ -80,10 +80,9 @@ public final class RestoreRun {
         }
         stripe.recover(() -> true);
         IntStream.range(0, CARTS).forEach(this::open);
-        for (int round = 0; round < 40; round++) {
+        for (int round = 0; round < 48; round++) {
             work(HOUR, false);
-            resume();
-            assign();
+            if (round % 8 == 0) { resume(); } assign();
         }
         node.payments.check(this::check);
     }

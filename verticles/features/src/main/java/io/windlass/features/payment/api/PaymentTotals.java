@@ -13,7 +13,7 @@ public final class PaymentTotals {
 
     private PaymentTotals() {}
 
-    /** The counts by the kinds of {@link ListStuck}, and that of the open {@code disputes}. */
+    /** The counts by the kinds of {@link ListStuck}, and those of the open {@code entries} and {@code disputes}. */
     public static Map<String, Long> of(Payments committed, Deadlines deadlines) {
         StuckRows rows = committed.stuck;
         return Map.of(
@@ -27,7 +27,7 @@ public final class PaymentTotals {
                 "transfers", count(rows.postings.all()),
                 "debts", count(rows.debts.all()),
                 "schedules", count(rows.schedules.all()),
-                "disputes", count(rows.disputes.all()));
+                "entries", committed.entries.openCount(), "disputes", count(rows.disputes.all()));
     }
 
     private static long count(Stream<?> rows) {

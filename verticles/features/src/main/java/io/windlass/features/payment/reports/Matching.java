@@ -116,7 +116,7 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
             return park(entry).with(open(reference, List.of(), "the books lack its payment"));
         }
         boolean isAwaited =
-                session.get().intent().isEmpty() && !session.get().retry().isOver();
+                session.get().intent().isEmpty() && (!session.get().retry().isOver() || state.payment(session.get().id()).isOpen());
         return park(entry)
                 .with(
                         isAwaited
@@ -219,7 +219,7 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
     void assign(ProviderEntry entry, Payment payment) {
         state.entries.put(allocate(entry, Booking.ALLOCATED));
         new Claiming(state, payment.id(), moment)
-                .add(new Claims(0, 0, 0, -entry.gross().units()), purpose("assigned entry", entry));
+                .correct(payment.orderIds().indexOf(entry.match().orderId()), -entry.gross().units(), purpose("assigned entry", entry));
         state.announce(feed.tenant(), payment.id().paymentId(), WebhookEvents.PAYMENT_CORRECTED, moment);
     }
 

@@ -35,10 +35,7 @@ public final class Serials {
         return moment.sequence() + (isTimed ? "-" + Long.toString(moment.timeNanos(), Character.MAX_RADIX) : "");
     }
 
-    /** Whether a restored cluster has logged an event of format 4. */
-    public boolean areTimed() {
-        return rows.contains(0);
-    }
+    
 
     /** Makes the first outcome with events in a restored cluster begin the timed serials. */
     public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {

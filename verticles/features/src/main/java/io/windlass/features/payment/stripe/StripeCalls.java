@@ -70,7 +70,7 @@ public record StripeCalls(Payments committed, Deadlines deadlines, int incarnati
     /** Format 3 cannot note that it has caught up, so requests wait only once an event of format 4 is logged. */
     private Optional<StripeFeed> awaited(StripeFeed.Id account) {
         return feed(account)
-                .filter(one -> one.progress().isPresent() || committed.serials.areTimed())
+                .filter(one -> one.progress().isPresent() || committed.serials.isRevised())
                 .filter(one -> !one.isCaughtUp())
                 .map(FeedCall::feed);
     }
