@@ -143,6 +143,13 @@ groups:
           summary: "Requests of {{ $labels.instance }} to Stripe fail"
           description: "Check the key and Stripe's status. GET /v1/psp and the attempts of a payment show the last results."
 
+      - alert: WindlassSamplesDamaged
+        expr: windlass_samples_damaged_blocks > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "A block of samples on {{ $labels.instance }} is damaged"
+          description: "The other samples are served. The log names the file: check the disk."
+
       - alert: WindlassFilesDamaged
         expr: windlass_damaged_files > 0
         for: 15m
