@@ -35,8 +35,10 @@ final class PaymentMeters {
         Gauge.builder("windlass_disputes_open", () -> sum("disputes"))
                 .description("Disputes and inquiries that the bank has not decided")
                 .register(registry);
-        Gauge.builder("windlass_psp_entries_open", () -> sum("entries")).description("Entries of the payment provider that nothing explains").register(registry);
-requests = Counter.builder("windlass_psp_requests")
+        Gauge.builder("windlass_psp_entries_open", () -> sum("entries"))
+                .description("Entries of the payment provider that nothing explains")
+                .register(registry);
+        requests = Counter.builder("windlass_psp_requests")
                 .description("Requests to the payment provider")
                 .register(registry);
         errors = Counter.builder("windlass_psp_errors")

@@ -48,6 +48,12 @@ public final class SimulationMain {
 
     private static Result payments(long seed) {
         PaymentRun.Summary run = PaymentRun.of(seed);
-        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure().or(() -> RestoreRun.of(seed)));
+        return new Result(
+                seed,
+                run.digest(),
+                run.nanos(),
+                run.events(),
+                1 + run.kills(),
+                run.failure().or(() -> RestoreRun.of(seed)));
     }
 }

@@ -82,7 +82,10 @@ public final class RestoreRun {
         IntStream.range(0, CARTS).forEach(this::open);
         for (int round = 0; round < 48; round++) {
             work(HOUR, false);
-            if (round % 8 == 0) { resume(); } assign();
+            if (round % 8 == 0) {
+                resume();
+            }
+            assign();
         }
         node.payments.check(this::check);
     }

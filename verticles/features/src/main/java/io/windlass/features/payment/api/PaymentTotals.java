@@ -18,16 +18,22 @@ public final class PaymentTotals {
         StuckRows rows = committed.stuck;
         return Map.of(
                 "payments",
-                        count(rows.payments.all())
-                                + count(rows.sessions
-                                        .all()
-                                        .flatMap(one -> ListStuck.unlessDebit(committed, one).stream())),
-                "refunds", count(rows.refunds.all()),
-                "payouts", count(rows.payouts.all().filter(one -> ListStuck.isStuck(committed, one, deadlines))),
-                "transfers", count(rows.postings.all()),
-                "debts", count(rows.debts.all()),
-                "schedules", count(rows.schedules.all()),
-                "entries", committed.entries.openCount(), "disputes", count(rows.disputes.all()));
+                count(rows.payments.all())
+                        + count(rows.sessions.all().flatMap(one -> ListStuck.unlessDebit(committed, one).stream())),
+                "refunds",
+                count(rows.refunds.all()),
+                "payouts",
+                count(rows.payouts.all().filter(one -> ListStuck.isStuck(committed, one, deadlines))),
+                "transfers",
+                count(rows.postings.all()),
+                "debts",
+                count(rows.debts.all()),
+                "schedules",
+                count(rows.schedules.all()),
+                "entries",
+                committed.entries.openCount(),
+                "disputes",
+                count(rows.disputes.all()));
     }
 
     private static long count(Stream<?> rows) {

@@ -43,13 +43,16 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
     }
 
     /** Adds a correction that one order bears alone; a negative one is its gain. */
-public void correct(int order, long amount, Purpose purpose) {
-Allocation allocation = new Allocation(payment(), standing(), new Claims(0, 0, 0, amount));
-allocation.set(order, Claims.Kind.CORRECTION.index(), standing().share(order).claims().corrected() + amount);
-book(standing(), allocation, purpose);
-}
+    public void correct(int order, long amount, Purpose purpose) {
+        Allocation allocation = new Allocation(payment(), standing(), new Claims(0, 0, 0, amount));
+        allocation.set(
+                order,
+                Claims.Kind.CORRECTION.index(),
+                standing().share(order).claims().corrected() + amount);
+        book(standing(), allocation, purpose);
+    }
 
-private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
+    private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
         Payment payment = payment();
         Claims wanted = allocation.wanted;
         List<Claims> borne = allocation.shares();

@@ -174,7 +174,12 @@ public record Refunds(Payments state, Moment moment) {
     public void recover(Payment payment, ProviderReport report, String orderId) {
         Optional<Order> order =
                 payment.orders().size() == 1 ? payment.orders().stream().findFirst() : payment.order(orderId);
-        if (order.filter(one -> one.left() + state.books.standing(payment).owed(payment.orders().indexOf(one)) >= report.amount()).isEmpty()) {
+        if (order.filter(one -> one.left()
+                                + state.books
+                                        .standing(payment)
+                                        .owed(payment.orders().indexOf(one))
+                        >= report.amount())
+                .isEmpty()) {
             adopt(payment, report, report.refundId());
             return;
         }
@@ -183,9 +188,10 @@ public record Refunds(Payments state, Moment moment) {
                 payment.id().paymentId(),
                 order.get().orderId(),
                 report.amount());
-        begin(refund); new Adjustments(state, moment).release(record(refund));
-// A later claim that was booked first may now take all that is left.
-new Claiming(state, payment.id(), moment).add(Claims.NONE, refund.purpose("refund"));
+        begin(refund);
+        new Adjustments(state, moment).release(record(refund));
+        // A later claim that was booked first may now take all that is left.
+        new Claiming(state, payment.id(), moment).add(Claims.NONE, refund.purpose("refund"));
     }
 
     /** Ends a pending refund that the provider has confirmed. */

@@ -6,7 +6,6 @@ import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.refunds.Refunds;
 import io.windlass.features.payment.state.BalanceEntry;
-import io.windlass.features.payment.state.Claims;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.ListedEntry;
 import io.windlass.features.payment.state.Order;
@@ -115,8 +114,9 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         if (session.isEmpty()) {
             return park(entry).with(open(reference, List.of(), "the books lack its payment"));
         }
-        boolean isAwaited =
-                session.get().intent().isEmpty() && (!session.get().retry().isOver() || state.payment(session.get().id()).isOpen());
+        boolean isAwaited = session.get().intent().isEmpty()
+                && (!session.get().retry().isOver()
+                        || state.payment(session.get().id()).isOpen());
         return park(entry)
                 .with(
                         isAwaited
@@ -219,7 +219,10 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
     void assign(ProviderEntry entry, Payment payment) {
         state.entries.put(allocate(entry, Booking.ALLOCATED));
         new Claiming(state, payment.id(), moment)
-                .correct(payment.orderIds().indexOf(entry.match().orderId()), -entry.gross().units(), purpose("assigned entry", entry));
+                .correct(
+                        payment.orderIds().indexOf(entry.match().orderId()),
+                        -entry.gross().units(),
+                        purpose("assigned entry", entry));
         state.announce(feed.tenant(), payment.id().paymentId(), WebhookEvents.PAYMENT_CORRECTED, moment);
     }
 

@@ -40,15 +40,15 @@ public enum PaymentRejection implements Rejection {
     DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
     SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now"),
     SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments"),
-ENTRY_NOT_FOUND(1_733, 404, Retry.NEVER, "There is no entry of the provider with this id"),
-CLAIM_UNASSIGNED(
+    ENTRY_NOT_FOUND(1_733, 404, Retry.NEVER, "There is no entry of the provider with this id"),
+    CLAIM_UNASSIGNED(
             1_735, 422, Retry.LATER, "A refund or dispute at the provider holds this money: assign it to an order"),
-ENTRY_NOT_OPEN(1_736, 409, Retry.NEVER, "The entry is matched, or was assigned differently"),
-SHARE_TOO_LARGE(1_738, 422, Retry.NEVER, "The share exceeds the claim, or the rest of the order"),
-ENTRY_NOT_ASSIGNABLE(1_739, 422, Retry.NEVER, "The order has too little left, or is of another provider or mode"),
-REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account"),
-ENTRY_OPEN(1_742, 409, Retry.LATER, "The entry is open: assign it with POST /v1/psp/entries/assign"),
-AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge");
+    ENTRY_NOT_OPEN(1_736, 409, Retry.NEVER, "The entry is matched, or was assigned differently"),
+    SHARE_TOO_LARGE(1_738, 422, Retry.NEVER, "The share exceeds the claim, or the rest of the order"),
+    ENTRY_NOT_ASSIGNABLE(1_739, 422, Retry.NEVER, "The order has too little left, or is of another provider or mode"),
+    REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account"),
+    ENTRY_OPEN(1_742, 409, Retry.LATER, "The entry is open: assign it with POST /v1/psp/entries/assign"),
+    AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge");
 
     private final Terms terms;
 

@@ -107,13 +107,13 @@ public final class ProviderEntries {
     }
 
     /** The number of open entries of all tenants. Committed rows only. */
-public long openCount() {
-long[] sum = {0};
-counts.forEach(one -> sum[0] += one.id.equals(Subject.ALL.of(one.id.feed(), "")) ? one.count : 0);
-return sum[0];
-}
+    public long openCount() {
+        long[] sum = {0};
+        counts.forEach(one -> sum[0] += one.id.equals(Subject.ALL.of(one.id.feed(), "")) ? one.count : 0);
+        return sum[0];
+    }
 
-/** Whether an open entry names the seller or the connected account of a transfer that has not left. */
+    /** Whether an open entry names the seller or the connected account of a transfer that has not left. */
     public boolean holds(Payout payout) {
         if (counts.count() == 0 || payout.dueNanos() == Retry.NEVER) {
             return false;

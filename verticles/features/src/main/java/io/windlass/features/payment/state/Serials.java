@@ -35,8 +35,6 @@ public final class Serials {
         return moment.sequence() + (isTimed ? "-" + Long.toString(moment.timeNanos(), Character.MAX_RADIX) : "");
     }
 
-    
-
     /** Makes the first outcome with events in a restored cluster begin the timed serials. */
     public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {
         return rows.contains(0) ? outcome : behind(new SerialsTimed(new TimeSerials()), outcome);
