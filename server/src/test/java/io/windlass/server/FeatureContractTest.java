@@ -67,7 +67,6 @@ class FeatureContractTest {
             "DisputeLookedUp",
             "ChargeLookedUp",
             "EntryCorrected",
-            "EntriesNoted",
             "EntryAssigned",
             "EvidenceDueNoted",
             "MismatchAccepted",
