@@ -25,23 +25,28 @@ import java.util.function.Function;
 
 /** Calls the endpoints of a {@link StayPartition}. Each command's messages arrive before the next step. */
 final class StayClient {
-    private static final AtomicLong TOKENS = new AtomicLong();
+    /** Runs share the endpoints, and each counts its own tokens. */
+    private static final ThreadLocal<AtomicLong> TOKENS = new ThreadLocal<>();
+
     private static final PaymentSettings SETTINGS = new PaymentSettings(
             () -> "http://localhost:8080",
             "",
             Set.of(),
             PaymentSettings.Stripe.NONE,
             Optional.empty(),
-            TOKENS::incrementAndGet);
+            () -> TOKENS.get().incrementAndGet());
     private static final Map<String, Served> ENDPOINTS = endpoints();
 
     final StayPartition node;
+    private final SharedTable currencies;
     int format = Bill.FORMAT;
 
     private record Served(int host, Endpoint<?> endpoint) {}
 
     StayClient(int kept) {
+        TOKENS.set(new AtomicLong());
         node = new StayPartition(features(kept));
+        currencies = shared(node.hosts.get(0));
     }
 
     private static List<Feature<?>> features(int kept) {
@@ -69,8 +74,7 @@ final class StayClient {
         for (; next < fields.length; next += 2) {
             raw.put((String) fields[next], fields[next + 1]);
         }
-        ReadRequest request =
-                (ReadRequest) good(ReadRequest.read(0, shared(node.hosts.get(0)), served.endpoint.fields(), raw));
+        ReadRequest request = (ReadRequest) good(ReadRequest.read(0, currencies, served.endpoint.fields(), raw));
         return serve(node.hosts.get(served.host), served.endpoint, request.inFormat(format));
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.features.hotel;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Aged;
@@ -70,6 +71,9 @@ final class StayPartition {
         }
 
         private <R> void sendTo(Hosted<R> receiver) {
+            if (((ChannelState) committed).channels().open() == 0) {
+                return;
+            }
             Mail.to(receiver.feature, committed).forEach(receiver::submit);
             Mail.taken(feature, committed, receiver.feature).forEach(this::submit);
         }
