@@ -112,12 +112,13 @@ groups:
           summary: "A webhook has given up events"
           description: "GET /v1/webhooks/ID/status counts them. Mend the receiver, then resend or rewind."
 
-      - alert: WindlassSamplesDamaged
-        expr: windlass_samples_damaged_blocks > 0
+      - alert: WindlassProviderEntriesOpen
+        expr: windlass_psp_entries_open > 0
+        for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "A block of samples on {{ $labels.instance }} is damaged"
-          description: "The other samples are served. The log names the file: check the disk."
+          summary: "{{ $value }} entries of the payment provider are open"
+          description: "They may hold payouts. GET /v1/psp/entries?status=OPEN lists them for each tenant."
 
       - alert: WindlassPaymentsStuck
         expr: windlass_payments_stuck > 0
@@ -141,6 +142,13 @@ groups:
         annotations:
           summary: "Requests of {{ $labels.instance }} to Stripe fail"
           description: "Check the key and Stripe's status. GET /v1/psp and the attempts of a payment show the last results."
+
+      - alert: WindlassSamplesDamaged
+        expr: windlass_samples_damaged_blocks > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "A block of samples on {{ $labels.instance }} is damaged"
+          description: "The other samples are served. The log names the file: check the disk."
 
       - alert: WindlassFilesDamaged
         expr: windlass_damaged_files > 0

@@ -31,4 +31,9 @@ class PaymentPropertyTest {
             assertEquals(Optional.empty(), PaymentRun.of(seed * RUNS + i).failure());
         }
     }
+
+    @Seeds(20)
+    void nobodyIsPaidOrChargedTwiceAfterARestore(long seed) {
+        assertEquals(Optional.empty(), RestoreRun.of(seed));
+    }
 }

@@ -4,7 +4,7 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Watcher;
@@ -23,9 +23,6 @@ final class ReservationWatcher implements Watcher<Hotels> {
         this.id = id;
     }
 
-    /** A request to watch. */
-    private record Watched(Reservation.Id id) {}
-
     /** The message to the page. */
     record News(
             @Property(value = "Always reservation.", example = "reservation")
@@ -38,16 +35,15 @@ final class ReservationWatcher implements Watcher<Hotels> {
     static Endpoint<Hotels> endpoint(String path) {
         return RecordEndpoint.get(625, path, Endpoint.Scope.READ, "Streams the status of a reservation")
                 .serves(
-                        Watched.class,
+                        Reservation.Id.class,
                         form -> new Verb.Watch<>(
                                 List.of(RecordEndpoint.result(News.class)),
-                                request -> Read.good(watching(form.read(request).id))));
+                                request -> watching(form.read(request), request)));
     }
 
-    private static Verb.Watching<Hotels> watching(Reservation.Id id) {
-        return new Verb.Watching<>(
-                new Verb.Inquiry<>(Route.of(id.tenant(), id.reservationId()), new DeskQuestion.ShowReservation(id)),
-                new ReservationWatcher(id));
+    private static Read<Verb.Watching<Hotels>> watching(Reservation.Id id, Request request) {
+        return DeskQuestion.ShowReservation.of(id, request)
+                .then(first -> Read.good(new Verb.Watching<>(first, new ReservationWatcher(id))));
     }
 
     /** A draft that has expired is forgotten a day later. */

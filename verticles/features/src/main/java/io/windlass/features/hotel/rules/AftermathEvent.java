@@ -6,18 +6,10 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** Events of refunds that are late or fail, and of disputed charges. */
 sealed interface AftermathEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /** The provider has reported on the refund or the charge of a reservation. */
     @Message(value = 0x068D, format = 3)
@@ -27,6 +19,10 @@ sealed interface AftermathEvent extends HotelEvent {
             state.channels().receive(cause.arrival());
             PaymentOutcome outcome = cause.outcome();
             Reservation.Id id = SettleReservation.id(outcome.key());
+            if (state.bills.contains(id)) {
+                // The bill has asked for a statement, which follows.
+                return;
+            }
             boolean isOfMovement = SettleReservation.movement(outcome.key()).isPresent()
                     || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
             if (isOfMovement) {

@@ -7,19 +7,11 @@ import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.Tax;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** Events of the catalogue that format 3 adds. */
 public sealed interface CatalogueEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /** A hotel left the catalogue. */
     @Message(value = 0x0691, format = 3)

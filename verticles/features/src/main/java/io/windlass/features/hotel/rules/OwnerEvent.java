@@ -9,7 +9,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.DeferringEvent;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -17,13 +16,6 @@ import java.util.function.BooleanSupplier;
 
 /** Events of a hotel, its rooms and prices. */
 public sealed interface OwnerEvent extends HotelEvent {
-    /** The command that caused this event. */
-    Command<Hotels> cause();
-
-    @Override
-    default Command<Hotels> cause(Hotels state) {
-        return cause();
-    }
 
     /**
      * A hotel was added or changed. The answer waits until its account is open.

@@ -27,13 +27,13 @@ public record RequestedChange(
                 value = "The URL that the guest returns to after paying by card.",
                 example = "https://hotel.example/thanks",
                 max = PaymentSettings.URL_CHARS_MAX,
-                pattern = PaymentSettings.URL_PATTERN)
+                pattern = PaymentSettings.RETURN_PATTERN)
         Optional<String> returnUrl,
 
         @Property(value = "The total that the guest has agreed to.", example = "450.00", type = AmountType.class)
         Optional<String> expectedTotal) {
     /** The refusal of a total that is not the expected one. */
-    Optional<Answer> unexpected(Denomination money, long total) {
+    public Optional<Answer> unexpected(Denomination money, long total) {
         Read<Long> expected = money.units("expected_total", expectedTotal.orElse("0"));
         if (expected instanceof Read.Bad<Long> bad) {
             return Optional.of(bad.why());

@@ -9,7 +9,6 @@ import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /**
@@ -63,10 +62,5 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
         return new Answer.Accepted(
                 refund == 0 ? Answer.Success.DONE : Answer.Success.PENDING,
                 new HotelDocuments.Cancellation(cause.id(), Status.CANCELLED, shown));
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

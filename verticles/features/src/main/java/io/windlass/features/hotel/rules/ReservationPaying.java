@@ -8,7 +8,6 @@ import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /**
@@ -50,10 +49,5 @@ record ReservationPaying(PayReservation cause, long total, int attempt) implemen
         return new Answer.Accepted(
                 total == 0 ? Answer.Success.CREATED : Answer.Success.PENDING,
                 HotelDocuments.payment(cause.id(), status, shown, attempt, moment.position()));
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

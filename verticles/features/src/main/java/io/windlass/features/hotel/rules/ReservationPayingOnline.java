@@ -10,7 +10,6 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /**
@@ -58,10 +57,5 @@ record ReservationPayingOnline(PayOnline cause, long total, int attempt) impleme
                         Answer.Success.PENDING,
                         HotelDocuments.online(
                                 cause.id(), Status.PENDING, shown, attempt, state.page(page()), moment.position()));
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

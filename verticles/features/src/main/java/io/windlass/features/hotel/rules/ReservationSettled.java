@@ -10,7 +10,6 @@ import io.windlass.features.wallet.orders.TransferOutcome;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * @param attempt the number of the transfer within the reservation
  */
 @Message(value = 0x0689, format = 2)
-record ReservationSettled(SettleReservation cause, boolean isRefund, long amount, int attempt)
+public record ReservationSettled(SettleReservation cause, boolean isRefund, long amount, int attempt)
         implements HotelEvent, EndingEvent<Hotels> {
     @Override
     public void evolve(Hotels state, Moment moment) {
@@ -72,10 +71,5 @@ record ReservationSettled(SettleReservation cause, boolean isRefund, long amount
     @Override
     public Key outcomeKey() {
         return isRefund ? CancelReservation.outcomeKey(cause.id()) : PayReservation.outcomeKey(cause.id());
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

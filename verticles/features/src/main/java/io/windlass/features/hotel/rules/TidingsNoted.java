@@ -2,7 +2,6 @@ package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 
 /** A webhook was delivered, or is retried. */
@@ -11,10 +10,5 @@ record TidingsNoted(NoteTidings cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.tidings.attempted(cause.sequence(), cause.isDone(), moment.timeNanos());
-    }
-
-    @Override
-    public Command<Hotels> cause(Hotels state) {
-        return cause;
     }
 }

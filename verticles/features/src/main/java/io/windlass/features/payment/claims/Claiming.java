@@ -42,6 +42,16 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         book(standing(), allocation, purpose);
     }
 
+    /** Adds a correction that one order bears alone; a negative one is its gain. */
+    public void correct(int order, long amount, Purpose purpose) {
+        Allocation allocation = new Allocation(payment(), standing(), new Claims(0, 0, 0, amount));
+        allocation.set(
+                order,
+                Claims.Kind.CORRECTION.index(),
+                standing().share(order).claims().corrected() + amount);
+        book(standing(), allocation, purpose);
+    }
+
     private void book(PaymentStanding before, Allocation allocation, Purpose purpose) {
         Payment payment = payment();
         Claims wanted = allocation.wanted;
@@ -57,6 +67,8 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         PaymentOutcome.News news = news(wanted);
         if (news != news(before.claims()) && payment.isPaid()) {
             state.tellLater(id, news, 0, /* refundId= */ "", moment);
+        } else {
+            state.tellStanding(id, moment);
         }
     }
 

@@ -35,6 +35,7 @@ public sealed interface StripeEvent extends PaymentEvent {
             } else {
                 ask(state, payment, moment, session);
             }
+            new Matching(state, state.stripe.feed(cause.id()), moment).revisit(session);
         }
 
         /**
@@ -63,6 +64,7 @@ public sealed interface StripeEvent extends PaymentEvent {
                             || (isDebit && payment.status() == Status.UNKNOWN))) {
                 state.payments.put(
                         payment.with(Status.PROCESSING, new Payment.Attempt(now, "debit started", next.nextNanos())));
+                state.tellStanding(payment.id(), moment);
             } else if (!cause.reason().isEmpty()) {
                 state.payments.put(
                         payment.with(payment.status(), new Payment.Attempt(now, cause.reason(), next.nextNanos())));

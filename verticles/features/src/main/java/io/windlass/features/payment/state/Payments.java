@@ -66,6 +66,8 @@ public final class Payments implements ChannelState, ArchiveState {
                     Books.TABLES,
                     Ledger.TABLES,
                     StripeTables.TABLES,
+                    ProviderEntries.TABLES,
+                    List.of(Reconciliations.Accepted.ROWS),
                     List.of(
                             PaymentDetails.ROWS,
                             Seller.Closed.ROWS,
@@ -113,6 +115,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final Ledger ledger;
     public final Books books;
     public final StripeTables stripe;
+    public final ProviderEntries entries;
     public final Records<Payment.Id, PaymentDetails> details;
     public final Records<Dispute.Id, Dispute> disputes;
     public final Records<Payment.Id, SandboxCharge> sandboxCharges;
@@ -175,6 +178,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.books = new Books(source, this);
         this.ledger = new Ledger(source, this);
         this.stripe = new StripeTables(source, this);
+        this.entries = new ProviderEntries(source, this);
         this.details = PaymentDetails.ROWS.in(source);
         this.disputes = Dispute.ROWS.in(source);
         this.sandboxCharges = SandboxCharge.ROWS.in(source);
@@ -271,12 +275,17 @@ public final class Payments implements ChannelState, ArchiveState {
 
     /** Sends an outcome to the feature that ordered the payment, if any. */
     public void tell(Payment.Id id, News news, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tell(channels, moment, news));
+        orderers.find(id).ifPresent(one -> one.tell(this, moment, news, 0, "", 0));
+    }
+
+    /** Sends it a statement, if it takes those. */
+    public void tellStanding(Payment.Id id, Moment moment) {
+        orderers.find(id).filter(Orderer::takesStatements).ifPresent(one -> tell(id, News.OPENED, moment));
     }
 
     /** Sends it news that came after the charge. Only for a tenant with {@code TenantBooks}. */
     public void tellLater(Payment.Id id, News news, long amount, String refundId, Moment moment) {
-        orderers.find(id).ifPresent(one -> one.tellLater(channels, moment, news, amount, refundId));
+        orderers.find(id).ifPresent(one -> one.tell(this, moment, news, amount, refundId, PaymentOutcome.LATER));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */
