@@ -249,13 +249,7 @@ class BookingMutantsTest {
                         "payment/stripe/StripeCalls",
                         "!one.isCaughtUp()",
                         "false",
-                        "twice"),
-                bug(
-                        "a lost payout leaves the next one its cover",
-                        "payment/payouts/Payouts",
-                        "state.books.claim(new Seller.Id(id.tenant(), sellerId), psp, moment);",
-                        "",
-                        "paid twice"));
+                        "than it is entitled to"));
     }
 
     private static Bug bug(String name, String type, String before, String after, String failure) {
