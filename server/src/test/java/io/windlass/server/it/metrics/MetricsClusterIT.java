@@ -133,10 +133,8 @@ class MetricsClusterIT {
                     .asText();
             awaitSamePast(cluster, time);
             for (int node : cluster.nodes()) {
-                assertEquals(
-                        0,
-                        MetricsIT.ask(cluster.client(node), "count(count_over_time(rows[1h]))")
-                                .size());
+                var rows = MetricsIT.ask(cluster.client(node), "count(count_over_time(rows[1h]))");
+                assertEquals(0, rows.size());
             }
             // and the mail about the end is the only other one
             cluster.client(first).delete("/v1/alert-rules/shop").expect(200);

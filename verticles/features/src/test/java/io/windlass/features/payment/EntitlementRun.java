@@ -104,7 +104,7 @@ final class EntitlementRun {
             sale.order = payment + "-" + seller;
             sale.seller = seller;
             sale.percent = percent[seller];
-            sale.price = 1_000 + random.nextInt(9_000);
+            sale.price = 1_000L + random.nextInt(9_000);
             sale.isTroubled = seller == troubled;
             sales.add(sale);
             orders.add(Map.of(

@@ -63,8 +63,9 @@ public final class Ledger {
     private final Payments state;
 
     /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
-    public record Opened(Id id, Denomination money) {
-        public static final RecordTable<Id, Opened> ROWS = RecordTable.of("payment-accounts", Id.class, Opened.class);
+    public record Opened(Opened.Id id, Denomination money) {
+        public static final RecordTable<Opened.Id, Opened> ROWS =
+                RecordTable.of("payment-accounts", Opened.Id.class, Opened.class);
 
         /** Names an account. */
         public record Id(int tenant, String account) {}
@@ -77,9 +78,9 @@ public final class Ledger {
     }
 
     /** An attempt that has succeeded if its message is acknowledged before a refusal. */
-    record QuietOrder(Id id, PendingTransfer.Id posting, int attempt) {
-        static final RecordTable<Id, QuietOrder> ROWS =
-                RecordTable.of("payment-quiet-orders", Id.class, QuietOrder.class);
+    record QuietOrder(QuietOrder.Id id, PendingTransfer.Id posting, int attempt) {
+        static final RecordTable<QuietOrder.Id, QuietOrder> ROWS =
+                RecordTable.of("payment-quiet-orders", QuietOrder.Id.class, QuietOrder.class);
 
         record Id(int to, long number) {}
     }

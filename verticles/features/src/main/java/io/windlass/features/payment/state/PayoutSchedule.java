@@ -24,7 +24,7 @@ public record PayoutSchedule(
         long nextNanos,
         @Property(value = "", max = DELAY_DAYS_MAX + 2) List<Delayed> delayed,
         Optional<String> refusal) {
-    private static final int DELAY_DAYS_MAX = 90;
+    static final int DELAY_DAYS_MAX = 90;
     private static final long RETRY_NANOS = 600_000_000_000L;
 
     /** The intervals. Days begin at midnight UTC. */
