@@ -41,6 +41,8 @@ class EveryRouteIT {
             List.of("hotel:write", "wallet:write"),
             "POST /v1/reservations/h1%3A1k9x/refund",
             List.of("hotel:operate", "wallet:operate"),
+            "POST /v1/payments/p-1/refunds",
+            List.of("payments:write", "wallet:write"),
             "PUT /v1/accounts/alice",
             List.of("wallet:operate"));
 

@@ -1,6 +1,6 @@
 package io.windlass.features.payment;
 
-import io.windlass.features.payment.state.PaymentCommand;
+import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Serials;
 import io.windlass.kernel.feature.ArchivingFeature;
@@ -15,7 +15,9 @@ interface RestoredPayments extends ArchivingFeature<Payments> {
     @Override
     default Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
         Outcome<Payments> outcome = ArchivingFeature.super.decide(command, decided, moment);
-        if (command instanceof PaymentCommand && !(command instanceof Serials.TimeSerials)) {
+        if (outcome instanceof Outcome.Logged<Payments> logged
+                && logged.events().get(0) instanceof PaymentEvent
+                && !(command instanceof Serials.TimeSerials)) {
             outcome = decided.serials.revising(outcome);
         }
         return isRestored() ? decided.serials.afterRestore(outcome) : outcome;

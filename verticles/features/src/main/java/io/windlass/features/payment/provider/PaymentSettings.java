@@ -50,7 +50,7 @@ public record PaymentSettings(
 
     /** The pattern of a return URL. It may open an app, but its scheme never ends as {@code javascript} does. */
     public static final String RETURN_PATTERN =
-            "^[a-z][a-z0-9+.-]*([a-su-z0-9]|[a-oq-z0-9]t|[a-hj-z0-9]pt|[a-qs-z0-9]ipt)" + AFTER_SCHEME;
+            URL_PATTERN + "|^[a-z][a-z0-9+.-]*([a-su-z0-9]|[a-oq-z0-9]t|[a-hj-z0-9]pt|[a-qs-z0-9]ipt)" + AFTER_SCHEME;
 
     /** Ends the secret of a checkout that was opened with {@link #isPrompt}. */
     public static final String PROMPT = "!";
