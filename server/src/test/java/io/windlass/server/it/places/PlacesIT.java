@@ -87,6 +87,10 @@ class PlacesIT {
                 .expect(200)
                 .header("ETag");
 
+        String shown = client.get(path).body();
+        client.put(path, shown).expect(200);
+        client.post("/v1/businesses", shown).expect(200);
+        client.put("/v1/businesses/other", shown).expect(400);
         assertEquals(second, client.get(path).header("ETag"));
         client.post(path, body.formatted("off"), "If-Match", first)
                 .problem(412, "precondition-failed", "not-executed", "never");

@@ -73,6 +73,11 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
             return new Details(name, Optional.of(main), latitude, longitude, address, hours, timeZone);
         }
 
+        /** The hours, if they are understood. */
+        Optional<OpeningHours> openingHours() {
+            return hours.flatMap(text -> OpeningHours.of(text, place()));
+        }
+
         Coordinates place() {
             return new Coordinates((int) latitude, (int) longitude);
         }

@@ -110,8 +110,8 @@ final class BusinessIndexes {
         @Override
         public void enters(int row, Business business) {
             Coordinates place = business.details().place();
-            boolean hasZone = business.details().timeZone().isPresent();
-            ofRows.enters(row, Openings.key(business.hoursNumber(), hasZone, place));
+
+            ofRows.enters(row, Openings.key(business.hoursNumber(), place));
             long geohash = place.geohash();
             forEachArea(business, index -> index.add(geohash, row));
         }
@@ -141,7 +141,7 @@ final class BusinessIndexes {
         @Override
         public void enters(int row, FurtherCategory category) {
             Coordinates place = Coordinates.ofPacked(category.place());
-            long key = Openings.key(category.hoursNumber(), category.hasZone(), place);
+            long key = Openings.key(category.hoursNumber(), place);
             ofCategories.enters(row, key);
             change(area(category), index -> index.add(place.geohash(), row + FURTHER));
         }

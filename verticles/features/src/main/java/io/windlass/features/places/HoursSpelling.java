@@ -12,7 +12,7 @@ final class HoursSpelling {
     private static final int DAY = 24 * HOUR;
 
     private static final Pattern SPACE = Pattern.compile("[\\u00a0\\u2009\\u202f\\t ]+");
-    private static final Pattern DASH = Pattern.compile("[\\u2013\\u2014]");
+    private static final Pattern DASH = Pattern.compile("(?i)[\\p{Pd}\\u2212~\\uff5e]|(?<![a-z])to(?![a-z])");
     private static final Pattern NEXT_RULE = Pattern.compile(" ?[;\\r\\n][;\\r\\n ]*");
     private static final Pattern WHOLE_DAY = Pattern.compile("(?i)(open )?24 hours");
 
@@ -33,7 +33,18 @@ final class HoursSpelling {
 
     private static final int TO = 3;
 
+    /** A bare start from this hour on may be in the morning, as in {@code 8-9 pm}. */
+    private static final int MORNING = 6;
+
+    /** Yelp's data set has a 24-hour clock, and is alone in writing {@code 2:0}. */
+    private static final Pattern UNPADDED = Pattern.compile("[0-9]:0(?![0-9])");
+
+    private static final Pattern STANDARD = Pattern.compile("[0-9]{2}:[0-9]{2} ?- ?[0-9]{2}:[0-9]{2}");
+    private static final Pattern OF_TWELVE = Pattern.compile("[1-9]|1[0-2]");
+
     private boolean isUnclear;
+    private boolean shows24Hours;
+    private boolean needs24Hours;
 
     private HoursSpelling() {}
 
@@ -47,7 +58,9 @@ final class HoursSpelling {
         String days = WEEKDAY.matcher(whole).replaceAll(HoursSpelling::weekday);
         HoursSpelling spelling = new HoursSpelling();
         String times = TIMES.matcher(days).replaceAll(range -> spelling.times(range, days));
-        return spelling.isUnclear ? Optional.empty() : Optional.of(times);
+        return spelling.isUnclear || (spelling.needs24Hours && !spelling.shows24Hours)
+                ? Optional.empty()
+                : Optional.of(times);
     }
 
     private static String weekday(MatchResult name) {
@@ -64,12 +77,27 @@ final class HoursSpelling {
         String half = range.group(TO + 3);
         int to = minutes(range, TO, half);
         int from = minutes(range, 0, range.group(3));
-        if (range.group(3) == null && half != null && minutes(range, 0, half) < to) {
+        boolean isEndOfTwelve =
+                half == null && OF_TWELVE.matcher(range.group(TO + 1)).matches();
+        boolean isStartOfTwelve = OF_TWELVE.matcher(range.group(1)).matches();
+        boolean isStartEarly = from < (NOON + 1) * HOUR;
+        if (range.group(3) != null) {
+            isUnclear |= isEndOfTwelve;
+        } else if (half != null && isStartEarly) {
             // The start inherits am/pm if that keeps it before the end: 5-9 pm, but not 9-5 pm.
-            from = minutes(range, 0, half);
+            int inherited = minutes(range, 0, half);
+            if (inherited < to) {
+                isUnclear |=
+                        inherited != from && (!isStartOfTwelve || (range.group(2) == null && from >= MORNING * HOUR));
+                from = inherited;
+            } else {
+                isUnclear |= isStartOfTwelve && to <= from;
+            }
+        } else if (half == null && !UNPADDED.matcher(text).find()) {
+            isUnclear |= isEndOfTwelve && isStartEarly && to <= from;
+            shows24Hours |= !isStartOfTwelve || !isEndOfTwelve;
+            needs24Hours |= !STANDARD.matcher(range.group()).matches();
         }
-        boolean isOfTwelveHours = half == null && !range.group(TO + 1).startsWith("0");
-        isUnclear |= isOfTwelveHours && to <= from && from < (NOON + 1) * HOUR && to < 10 * HOUR;
         isUnclear |= from > DAY;
         return clock(from) + "-" + clock(to <= from ? to + DAY : to);
     }
@@ -87,6 +115,7 @@ final class HoursSpelling {
         // 9.5 may be half past nine.
         isUnclear |= minutes >= HOUR || (minutes > 0 && digits.length() == 1 && isDotted(range));
         if (half != null) {
+            isUnclear |= hours >= 2 * NOON || (hours > NOON && "a".equalsIgnoreCase(half));
             hours = hours % NOON + ("p".equalsIgnoreCase(half) ? NOON : 0);
         }
         return hours * HOUR + minutes;
@@ -111,7 +140,7 @@ final class HoursSpelling {
         return !range.group().contains(":");
     }
 
-    private static String clock(int minutes) {
+    static String clock(int minutes) {
         int hour = minutes / HOUR;
         return (hour < 10 ? "0" : "") + hour + (minutes % HOUR < 10 ? ":0" : ":") + minutes % HOUR;
     }

@@ -23,6 +23,6 @@ record Listing(Business business, Profile profile) implements Document {
         Optional<String> hours = out instanceof PartialWriter
                 ? Optional.empty()
                 : business.details().hours();
-        new Shown(this, hours.map(text -> OpeningHours.of(text).isPresent())).write(out);
+        new Shown(this, hours.map(text -> business.details().openingHours().isPresent())).write(out);
     }
 }

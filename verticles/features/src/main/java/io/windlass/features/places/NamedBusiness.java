@@ -4,11 +4,18 @@ import io.windlass.features.places.BusinessCommand.PutBusiness;
 import io.windlass.features.places.BusinessCommand.PutBusinessWithProfile;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
+import java.util.Optional;
 
 /** A request to create or replace the business with an id. */
-record NamedBusiness(Business.Id id, Business.Details details, Profile profile) {
+record NamedBusiness(Business.Id id, Business.Details details, Profile profile, Derived derived) {
+    /** The members that a read adds. A write takes them, so that an answer can be sent back. */
+    record Derived(
+            @Property(value = "Has no effect: the node derives it from the hours.", example = "true")
+            Optional<Boolean> hoursUnderstood) {}
+
     private static final int CATEGORY_CHARS_MAX = 64;
 
     /** Without a profile it is the command that nodes of format 2 know. */

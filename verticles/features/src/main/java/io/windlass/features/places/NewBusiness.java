@@ -25,7 +25,8 @@ record NewBusiness(
         Optional<String> businessId,
 
         Business.Details details,
-        Profile profile) {
+        Profile profile,
+        NamedBusiness.Derived derived) {
     static final RecordRequest<NewBusiness> REQUEST =
             RecordRequest.of(NewBusiness.class, Endpoint.Method.POST, BusinessEndpoints.ALL_PATH);
 
@@ -33,7 +34,7 @@ record NewBusiness(
         NewBusiness made = REQUEST.read(request);
         String id = made.businessId.orElseGet(made::idOfContent);
         Route route = Route.of(made.tenant, id);
-        return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile)
+        return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()
                 .then(command -> Read.good(new Verb.Intent<>(route, command)));
     }

@@ -6,18 +6,17 @@ import ch.poole.openinghoursparser.Rule;
 import ch.poole.openinghoursparser.RuleModifier;
 import ch.poole.openinghoursparser.TimeSpan;
 import ch.poole.openinghoursparser.TokenMgrError;
+import io.windlass.base.geo.Coordinates;
 import io.windlass.kernel.record.Property;
 import java.io.StringReader;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,12 +35,20 @@ final class OpeningHours {
     /** The times of the sun are not computed: such a range may last until the next noon. */
     private static final int SUN_END = DAY + DAY / 2;
 
-    private static final long NANOS_PER_MINUTE = 60_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_MINUTE = 60 * NANOS_PER_SECOND;
+
+    /** Each kind that is not known doubles the work of an evaluation. */
+    private static final int HOLIDAY_KINDS_MAX = 3;
 
     private final List<Rule> rules;
+    private final Coordinates place;
+    private final List<HolidayKind> holidays;
 
-    private OpeningHours(List<Rule> rules) {
+    private OpeningHours(List<Rule> rules, Coordinates place) {
         this.rules = rules;
+        this.place = place;
+        this.holidays = HolidayKind.in(rules);
     }
 
     /** A part of a day in which a business is not closed. */
@@ -67,13 +74,14 @@ final class OpeningHours {
         }
     }
 
-    /** Parses {@code text}; empty if it is not understood. */
-    static Optional<OpeningHours> of(String text) {
+    /** Parses the hours of a business at {@code place}; empty if they are not understood. */
+    static Optional<OpeningHours> of(String text, Coordinates place) {
         return HoursSpelling.of(text)
                 .flatMap(OpeningHours::parse)
                 .filter(rules -> rules.stream().allMatch(OpeningHours::isUnderstood))
                 .filter(rules -> !rules.stream().allMatch(OpeningHours::isOnlyAnException))
-                .map(OpeningHours::new);
+                .map(rules -> new OpeningHours(rules, place))
+                .filter(hours -> hours.holidays.size() <= HOLIDAY_KINDS_MAX);
     }
 
     private static Optional<List<Rule>> parse(String text) {
@@ -119,16 +127,16 @@ final class OpeningHours {
         Instant time = Instant.ofEpochSecond(0, timeNanos);
         long steady = DAY * NANOS_PER_MINUTE;
         for (ZoneId zone : zones) {
-            long now = LocalTime.ofInstant(time, zone).toNanoOfDay();
+            long now = time.atZone(zone).toLocalTime().toNanoOfDay();
             long next = changes()
                     .mapToLong(minute -> Math.floorMod(minute, DAY) * NANOS_PER_MINUTE)
                     .filter(change -> change > now)
                     .min()
                     .orElse(DAY * NANOS_PER_MINUTE);
             steady = Math.min(steady, next - now);
-            ZoneOffsetTransition shift = zone.getRules().nextTransition(time);
+            var shift = zone.getRules().nextTransition(time);
             if (shift != null && shift.getInstant().isBefore(time.plusNanos(steady))) {
-                steady = Duration.between(time, shift.getInstant()).toNanos();
+                steady = shift.toEpochSecond() * NANOS_PER_SECOND - timeNanos;
             }
         }
         return steady;
@@ -145,17 +153,13 @@ final class OpeningHours {
             Opening next = to == DAY ? Opening.CLOSED : at(day.atStartOfDay().plusMinutes(to));
             if (next != state) {
                 if (state != Opening.CLOSED) {
-                    ranges.add(new Range(clock(from), clock(to), state));
+                    ranges.add(new Range(HoursSpelling.clock(from), HoursSpelling.clock(to), state));
                 }
                 from = to;
                 state = next;
             }
         }
         return ranges;
-    }
-
-    private static String clock(int minute) {
-        return minute == DAY ? "24:00" : LocalTime.MIDNIGHT.plusMinutes(minute).toString();
     }
 
     /** The minutes at which the state may change, besides midnight. */
@@ -170,25 +174,35 @@ final class OpeningHours {
     }
 
     private Opening at(LocalDateTime time) {
-        return at(time, false).either(at(time, true));
-    }
 
-    private Opening at(LocalDateTime time, boolean isSchoolHoliday) {
         LocalDate day = time.toLocalDate();
         int minute = time.getHour() * HOUR + time.getMinute();
-        Opening today = on(day, minute, isSchoolHoliday).orElse(Opening.CLOSED);
-        return on(day.minusDays(1), minute + DAY, isSchoolHoliday)
-                .map(night -> night == Opening.UNKNOWN && today == Opening.OPEN ? today : night)
-                .orElse(today);
+        Opening today = possible(day, minute)
+                .map(state -> state.orElse(Opening.CLOSED))
+                .reduce(Opening::either)
+                .orElseThrow();
+        return possible(day.minusDays(1), minute + DAY)
+                .map(night -> night.filter(state -> state != Opening.UNKNOWN || today != Opening.OPEN)
+                        .orElse(today))
+                .reduce(Opening::either)
+                .orElseThrow();
+    }
+
+    /** The state for each set of holidays that the day may be. A set has a bit for each of {@link #holidays}. */
+    private Stream<Optional<Opening>> possible(LocalDate day, int minute) {
+        return IntStream.range(0, 1 << holidays.size())
+                .mapToObj(set -> on(
+                        day,
+                        minute,
+                        kind -> kind.includes(place, day).orElse((set & (1 << holidays.indexOf(kind))) != 0)));
     }
 
     /** The state by the rules for {@code day}; empty if none of their ranges has the minute. */
-    private Optional<Opening> on(LocalDate day, int minute, boolean isSchoolHoliday) {
+    private Optional<Opening> on(LocalDate day, int minute, Predicate<HolidayKind> holds) {
         Optional<Opening> state = Optional.empty();
         for (int i = 0; i < rules.size(); i++) {
             Rule rule = rules.get(i);
-            if (!RuleDays.include(rule, day, isSchoolHoliday)
-                    || (rule.isFallBack() && (state.isPresent() || minute >= DAY))) {
+            if (!RuleDays.include(rule, day, holds) || (rule.isFallBack() && (state.isPresent() || minute >= DAY))) {
                 continue;
             }
             if (replacesTheDay(i)) {

@@ -24,8 +24,8 @@ final class Openings {
      *
      * @param hoursNumber see {@link Business}
      */
-    static long key(long hoursNumber, boolean hasZone, Coordinates place) {
-        return hoursNumber == 0 || hasZone ? hoursNumber : hoursNumber + 1 + TimeZoneMap.WORLD.region(place);
+    static long key(long hoursNumber, Coordinates place) {
+        return hoursNumber == 0 ? 0 : hoursNumber + 1 + TimeZoneMap.WORLD.region(place);
     }
 
     /**
@@ -65,7 +65,7 @@ final class Openings {
 
     private static Known evaluate(Business.Details details, long timeNanos) {
         List<ZoneId> zones = zones(details);
-        Optional<OpeningHours> hours = details.hours().flatMap(OpeningHours::of);
+        Optional<OpeningHours> hours = details.openingHours();
         if (hours.isEmpty()) {
             return new Known(Opening.UNKNOWN, Long.MIN_VALUE, Long.MAX_VALUE);
         }

@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -75,5 +76,10 @@ public final class PlacesFeature implements Feature<Businesses> {
     @Override
     public List<String> malformedCodes() {
         return List.of("invalid-id");
+    }
+
+    /** The members of a new business, for programs that check one before they send it. */
+    public static List<Field<?>> businessFields() {
+        return NewBusiness.REQUEST.fields();
     }
 }

@@ -18,7 +18,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Tells to which days a rule of opening hours applies. No day counts as a public holiday. */
+/** Tells to which days a rule of opening hours applies. */
 final class RuleDays {
     private static final int WEEK = 7;
     private static final List<Month> MONTHS = List.of(Month.values());
@@ -45,11 +45,11 @@ final class RuleDays {
         return date != null && (date.getMonth() != null || date.getVarDate() != null);
     }
 
-    static boolean include(Rule rule, LocalDate day, boolean isSchoolHoliday) {
+    static boolean include(Rule rule, LocalDate day, Predicate<HolidayKind> holds) {
         return any(rule.getYears(), years -> include(years, day.getYear()))
                 && any(rule.getWeeks(), weeks -> include(weeks, day))
                 && any(rule.getDates(), dates -> include(dates, day))
-                && includeWeekday(rule, day, isSchoolHoliday);
+                && includeWeekday(rule, day, holds);
     }
 
     /** A rule without selectors of a kind has no condition of that kind. */
@@ -58,10 +58,10 @@ final class RuleDays {
     }
 
     /** {@code SH,Sa} names both kinds of day, and {@code SH Sa} the Saturdays of the holidays. */
-    private static boolean includeWeekday(Rule rule, LocalDate day, boolean isSchoolHoliday) {
+    private static boolean includeWeekday(Rule rule, LocalDate day, Predicate<HolidayKind> holds) {
         boolean isWeekday = any(rule.getDays(), days -> include(days, day));
         List<Holiday> holidays = rule.getHolidays();
-        boolean isHoliday = any(holidays, one -> isSchoolHoliday && one.getType() == Holiday.Type.SH);
+        boolean isHoliday = any(holidays, one -> holds.test(HolidayKind.of(one)));
         boolean isEither =
                 holidays != null && rule.getDays() != null && holidays.stream().allMatch(Holiday::getUseAsWeekDay);
         return isEither ? isWeekday || isHoliday : isWeekday && isHoliday;

@@ -42,7 +42,7 @@ record ShowWeek(Business.Id id) implements Question<Businesses> {
     }
 
     private static Week week(Business.Details details, Moment now) {
-        Optional<OpeningHours> hours = details.hours().flatMap(OpeningHours::of);
+        Optional<OpeningHours> hours = details.openingHours();
         if (hours.isEmpty()) {
             return new Week(Opening.UNKNOWN, List.of());
         }

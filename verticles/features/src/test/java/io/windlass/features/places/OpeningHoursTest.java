@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.geo.Coordinates;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OpeningHoursTest {
     private static final String ZONE = "Europe/Vienna";
+    private static final Coordinates VIENNA = Coordinates.ofDegrees(48.2, 16.37);
 
     /** 5 July 2027 is a Monday. */
     @ParameterizedTest
@@ -50,6 +52,11 @@ class OpeningHoursTest {
                 "Mo 12 am-12 pm                | 05T12:00 | false",
                 "Monday: Open 24 hours         | 05T00:00 | true",
                 "Monday 8:0-18:30; Friday 0:0-0:0 | 05T18:29 | true",
+                "Monday 11:0-2:0 | 06T01:59 | true",
+                "Mo-Fr 8-18; Sa 8-12 | 10T12:00 | false",
+                "Monday: 6:00 - 10:00 PM | 05T17:00 | false",
+                "Mon to Fri 9am to 5pm | 06T16:00 | true",
+                "Mo 12-5 pm | 05T12:00 | true",
                 "Monday 8:0-18:30; Friday 0:0-0:0 | 09T03:00 | true",
                 "PH,Mo-Su 10:00-22:00          | 05T12:00 | true",
                 "Mo-Su 11:00-15:00, Mo-Su 18:00-22:00 | 05T12:00 | true",
@@ -93,6 +100,29 @@ class OpeningHoursTest {
         assertEquals(Opening.UNKNOWN, at(hours, "05T12:00", ZONE, ZONE));
     }
 
+    /** Epiphany is a holiday in all of Austria, and in parts of Germany. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "24/7; PH off          | 48.2 | 16.4 | 2027-01-01T12 | CLOSED",
+                "24/7; PH off          | 48.2 | 16.4 | 2027-01-06T12 | CLOSED",
+                "24/7; PH off          | 48.1 | 11.6 | 2027-01-06T12 | UNKNOWN",
+                "24/7; PH off          | 48.1 | 11.6 | 2027-01-07T12 | OPEN",
+                "24/7; PH off          | 48.2 | 16.4 | 2099-01-07T12 | UNKNOWN",
+                "24/7; PH off          | 30   | -40  | 2027-01-07T12 | UNKNOWN",
+                "24/7; PH -1 day off   | 48.2 | 16.4 | 2027-01-05T12 | CLOSED",
+                "24/7; PH 10:00-14:00  | 48.1 | 11.6 | 2027-01-06T12 | OPEN",
+                "20:00-04:00; PH off   | 48.1 | 11.6 | 2027-01-07T02 | UNKNOWN"
+            })
+    void holidaysAreThoseOfThePlaceOrUnknown(String text, double north, double east, String hour, Opening expected) {
+        OpeningHours hours =
+                OpeningHours.of(text, Coordinates.ofDegrees(north, east)).orElseThrow();
+        long time = Instant.parse(hour + ":00:00Z").getEpochSecond() * 1_000_000_000L;
+
+        assertEquals(expected, hours.at(time, List.of(ZoneId.of("UTC"))));
+    }
+
     @Test
     void summerTimeIsThatOfTheZone() {
         assertEquals(Opening.OPEN, at("09:00-10:00", "05T07:30", "UTC", ZONE));
@@ -113,7 +143,7 @@ class OpeningHoursTest {
     void aMondayHasTheRangesInWhichItIsNotClosed(String hours, String expected) {
         assertEquals(
                 expected,
-                OpeningHours.of(hours).orElseThrow().ranges(LocalDate.of(2027, 7, 5)).stream()
+                OpeningHours.of(hours, VIENNA).orElseThrow().ranges(LocalDate.of(2027, 7, 5)).stream()
                         .map(range -> range.from() + "-" + range.to() + " " + range.opening())
                         .collect(Collectors.joining(", ")));
     }
@@ -137,6 +167,17 @@ class OpeningHoursTest {
                 "9",
                 "25:00-26:00",
                 "Mo 9-5",
+                "Mon-Sat 11-10",
+                "Mo 11:00-11:00",
+                "Mo 9 to 5",
+                "Mo 5-10",
+                "Mo 5:30-10:00",
+                "Mo 5pm-11",
+                "Mo 9am-11",
+                "Mo 10-2am",
+                "Mo 8-9pm",
+                "Mo 9-17; Sa 10-2",
+                "Mo 9am-17am",
                 "Mo 9:00-5:00",
                 "Mo 9.5-17",
                 "Su off",
@@ -144,7 +185,7 @@ class OpeningHoursTest {
                 "Mo 09:00-99:00"
             })
     void whatIsUnclearIsNotUnderstood(String hours) {
-        assertEquals(Optional.empty(), OpeningHours.of(hours));
+        assertEquals(Optional.empty(), OpeningHours.of(hours, VIENNA));
     }
 
     @Seeds(10)
@@ -158,7 +199,8 @@ class OpeningHoursTest {
             String text = random.ints(1 + random.nextInt(6), 0, words.length)
                     .mapToObj(word -> words[word])
                     .collect(Collectors.joining(random.nextBoolean() ? " " : ""));
-            assertDoesNotThrow(() -> OpeningHours.of(text).map(one -> one.at(0, List.of(ZoneId.of(ZONE)))), text);
+            assertDoesNotThrow(
+                    () -> OpeningHours.of(text, VIENNA).map(one -> one.at(0, List.of(ZoneId.of(ZONE)))), text);
         }
     }
 
@@ -166,7 +208,7 @@ class OpeningHoursTest {
     @ParameterizedTest
     @ValueSource(strings = {"Sa 18:05-02:30; Su 09:10-12:00", "Fr 17:20+", "Sa 10:00-sunset", "Oct 31"})
     void aStateHoldsForAsLongAsItIsSaidToBeSteady(String text) {
-        OpeningHours hours = OpeningHours.of(text).orElseThrow();
+        OpeningHours hours = OpeningHours.of(text, VIENNA).orElseThrow();
         List<ZoneId> zones = List.of(ZoneId.of(ZONE), ZoneId.of("Europe/Kiev"));
         long time = Instant.parse("2027-10-29T00:00:00Z").getEpochSecond() * 1_000_000_000L;
         long until = time;
@@ -184,7 +226,7 @@ class OpeningHoursTest {
     }
 
     private static Opening at(String hours, String time, String clock, String... zones) {
-        return OpeningHours.of(hours)
+        return OpeningHours.of(hours, VIENNA)
                 .orElseThrow()
                 .at(nanos(time, clock), Stream.of(zones).map(ZoneId::of).toList());
     }
