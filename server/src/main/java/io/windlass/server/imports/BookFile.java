@@ -148,6 +148,6 @@ public final class BookFile {
                                 + " columns or give their numbers, as in --column date=1 --column"
                                 + " amount=3")
                 : new UnclearFileException("the file is no journal and no table with dates and amounts, and"
-                        + " has no businesses with coordinates");
+                        + " has no businesses with coordinates; name their columns with --map");
     }
 }

@@ -3,12 +3,14 @@ package io.windlass.server.imports;
 import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.imports.places.BusinessImport;
+import io.windlass.server.imports.places.BusinessOptions;
 import io.windlass.server.imports.prometheus.MoveReport;
 import io.windlass.server.imports.prometheus.PrometheusMove;
 import io.windlass.server.imports.prometheus.PrometheusOptions;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +45,14 @@ public final class Import extends Subcommand {
     @Mixin
     private TargetOptions target;
 
-    @Option(names = "--dry-run", description = "show how a file of money is understood, and book nothing")
+    @Option(names = "--dry-run", description = "show how a file is understood, and import nothing")
     private boolean isDry;
 
     @Mixin
     private BankOptions bank;
+
+    @Mixin
+    private BusinessOptions businesses;
 
     @Mixin
     private PrometheusOptions prometheus;
@@ -57,7 +62,7 @@ public final class Import extends Subcommand {
         boolean isMove = sources.stream().anyMatch(PrometheusMove::isSource);
         for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
             String name = given.longestName();
-            boolean isForFile = has("bank", name) || name.equals("--dry-run");
+            boolean isForFile = has("bank", name) || has("businesses", name) || name.equals("--dry-run");
             if (isMove ? isForFile : has("prometheus", name)) {
                 throw usage(name + " is " + (isMove ? "not" : "only") + " for Prometheus");
             }
@@ -88,19 +93,21 @@ public final class Import extends Subcommand {
         if (isDry && isJson()) {
             throw usage("--dry-run prints for people: leave out --json");
         }
-        Optional<Book> book = BookFile.read(file, bank, false);
-        if (isDry) {
-            book.orElseThrow(() -> new IOException("the file has businesses, and --dry-run is for money"))
-                    .print(terminal().out());
+        Optional<Book> book = businesses.areGiven() && Files.isRegularFile(file)
+                ? Optional.empty()
+                : BookFile.read(file, bank, false);
+        if (isDry && book.isPresent()) {
+            book.get().print(terminal().out());
             return;
         }
-        NodeApi node = target.connect(terminal());
+        Optional<NodeApi> node = isDry ? Optional.empty() : Optional.of(target.connect(terminal()));
         PrintStream err = terminal().err();
         boolean isWhole = book.isPresent()
-                ? new BookImport(node, bar()).run(book.get(), bank, this::print, err)
-                : new BusinessImport(err).run(file, bank.encoding, node, this::print);
+                ? new BookImport(node.orElseThrow(), bar()).run(book.get(), bank, this::print, err)
+                : new BusinessImport(node, this::print, err).run(file, bank.encoding, businesses);
         if (!isWhole) {
-            throw new IOException("the node refused a part of " + file + ", see above");
+            throw new IOException(
+                    (book.isPresent() ? "the node" : "the import") + " refused a part of " + file + ", see above");
         }
     }
 }

@@ -3,9 +3,7 @@ package io.windlass.server.imports.places;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The fields of a business, with the names that files use for them. The name of a nested member is
@@ -15,8 +13,9 @@ enum BusinessField {
     BUSINESS_ID("businessid id osmid osmwayid placeid locationid storeid storecode"),
     /** An id only if there is no other: in OpenStreetMap two chains can both have the branch 12. */
     REFERENCE("key ref"),
-    NAME("name title business businessname company companyname store storename shopname"
-            + " namesprimary displaynametext nameen brand operator"),
+    /** Google's {@code name} is the path of a resource, so its display name comes first. */
+    NAME("displaynametext name title business businessname company companyname store storename shopname"
+            + " namesprimary nameen brand operator"),
     CATEGORY("category categoryname categoriesprimary taxonomyprimary basiccategory primarytype"
             + " type kind industry fclass"),
     /** The keys of OpenStreetMap that tell what a place is. */
@@ -29,7 +28,8 @@ enum BusinessField {
             + " centerlon"),
     /** An address that has its house number. */
     ADDRESS("address fulladdress addrfull streetaddress adresse direccion formattedaddress"
-            + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"),
+            + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"
+            + " addrstreetaddress addressstreetaddress address1 addressline1"),
     STREET("street addrstreet addrplace strasse straße"),
     HOUSE_NUMBER("housenumber addrhousenumber houseno streetnumber hausnummer"),
     POSTCODE("postcode postalcode zip zipcode plz addrpostcode addressespostcode locationzipcode"),
@@ -44,19 +44,15 @@ enum BusinessField {
     RATING("rating stars"),
     REVIEW_COUNT("reviewcount userratingcount userratingstotal numreviews");
 
+    static final List<BusinessField> NEEDED = List.of(NAME, LATITUDE, LONGITUDE);
+
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
-    private final String names;
+    private final List<String> names;
 
     /** Takes the field's names, separated by spaces, the preferred ones first. */
     BusinessField(String names) {
-        this.names = names;
-    }
-
-    /** Finds a field by name, ignoring case and the punctuation between words. */
-    static Optional<BusinessField> named(String name) {
-        String letters = letters(name);
-        return Stream.of(values()).filter(one -> one.names().contains(letters)).findFirst();
+        this.names = List.of(names.split(" ", -1));
     }
 
     /** The field's name in requests. */
@@ -66,7 +62,7 @@ enum BusinessField {
 
     /** Its names as {@link #letters}, the preferred ones first. */
     List<String> names() {
-        return List.of(names.split(" ", -1));
+        return names;
     }
 
     static String letters(String name) {

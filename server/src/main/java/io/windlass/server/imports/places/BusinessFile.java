@@ -21,34 +21,33 @@ import java.util.stream.Collectors;
 /** Detects the format of a file and reads its businesses. */
 final class BusinessFile {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
-    private static final List<BusinessField> NEEDED =
-            List.of(BusinessField.NAME, BusinessField.LATITUDE, BusinessField.LONGITUDE);
 
     /** The members in which GeoJSON, Overpass, review sites and nodes have their lists. */
     private static final List<String> LISTS = List.of("features", "elements", "businesses", "results", "places");
 
     private final Path path;
     private final Charset charset;
-    private final Consumer<Item> items;
+    private final ColumnMap columns;
+    private final List<String> heading = new ArrayList<>();
 
-    private BusinessFile(Path path, Charset charset, Consumer<Item> items) {
+    /** Detects the encoding, unless it is given. */
+    BusinessFile(Path path, Optional<Charset> encoding, ColumnMap columns) throws IOException {
         this.path = path;
-        this.charset = charset;
-        this.items = items;
+        this.charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(path);
+        this.columns = columns;
+    }
+
+    /** The columns of a table that is being read; empty for other files. */
+    List<String> heading() {
+        return List.copyOf(heading);
     }
 
     /**
-     * Reads a whole file; an unreadable entry also yields an item.
+     * Reads the whole file; an unreadable entry also yields an item.
      *
-     * @param encoding the character encoding; detected if empty
      * @throws UnclearFileException if no business can be read at all
      */
-    static void read(Path path, Optional<Charset> encoding, Consumer<Item> items) throws IOException {
-        Charset charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(path);
-        new BusinessFile(path, charset, items).read();
-    }
-
-    private void read() throws IOException {
+    void read(Consumer<Item> items) throws IOException {
         String first;
         try (BufferedReader lines = FileEncoding.reader(path, charset)) {
             first = lines.lines()
@@ -58,79 +57,83 @@ final class BusinessFile {
                     .orElseThrow(() -> new UnclearFileException("the file is empty"));
         }
         if (first.startsWith("<")) {
-            OsmFile.read(path, items);
+            OsmFile.read(path, (id, feature) -> items.accept(item(id, feature)));
         } else if (!first.startsWith("{") && !first.startsWith("[")) {
-            readRows();
+            readRows(items);
         } else if (object(first).filter(one -> list(one).isEmpty()).isPresent()) {
-            readLines();
+            readLines(items);
         } else {
-            readWhole();
+            readWhole(items);
         }
     }
 
-    private void readRows() throws IOException {
+    private void readRows(Consumer<Item> items) throws IOException {
         CsvFile csv = FileEncoding.csv(path, charset);
         // The row that lacks the fewest columns is the header, or the one to complain about.
         Optional<CsvFile.Header<List<BusinessField>>> best = Optional.empty();
-        for (int most = 0; best.isEmpty() && most <= NEEDED.size(); most++) {
+        for (int most = 0; best.isEmpty() && most <= BusinessField.NEEDED.size(); most++) {
             int missingMax = most;
             best = csv.header(row -> Optional.of(missing(row)).filter(all -> all.size() <= missingMax));
         }
         var header = best.orElseThrow(() -> new UnclearFileException("the file is empty"));
         if (!header.columns().isEmpty()) {
+            String field = header.columns().get(0).word();
             throw new UnclearFileException(
                     header.row().number(),
-                    "no column "
-                            + header.columns().get(0).word()
-                            + "; name the columns name,latitude,longitude and, if you have"
-                            + " them, business_id,category,address,hours,time_zone");
+                    "no column " + field + " among " + header.row().cells() + "; name it with --map " + field
+                            + "=COLUMN");
+        }
+        heading.clear();
+        for (String name : header.row().cells()) {
+            heading.add(name.isEmpty() || heading.contains(name) ? "column " + (heading.size() + 1) : name);
         }
         try (CsvReader rows = csv.rowsBelow(header)) {
             for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {
-                items.accept(item(header.row().cells(), row.get()));
+                items.accept(item(row.get()));
             }
         }
     }
 
     /** The columns that a business needs and a row does not name. */
-    private static List<BusinessField> missing(Row row) {
-        List<BusinessField> missing = new ArrayList<>(NEEDED);
-        row.cells().forEach(name -> BusinessField.named(name).ifPresent(missing::remove));
-        return missing;
+    private List<BusinessField> missing(Row row) {
+        return BusinessField.NEEDED.stream()
+                .filter(field -> !columns.has(row, field))
+                .toList();
     }
 
-    private static Item item(List<String> heading, Row row) {
-        String where = "line " + row.number();
-        if (!row.isWhole()) {
-            return Item.unreadable(where, "the quotes do not match");
+    private Item item(Row row) {
+
+        JsonObject cells = new JsonObject();
+        for (int i = 0; i < row.cells().size(); i++) {
+            cells.put(i < heading.size() ? heading.get(i) : "column " + (i + 1), row.cell(i));
         }
-        JsonObject properties = new JsonObject();
-        for (int i = 0; i < heading.size(); i++) {
-            if (!row.cell(i).isEmpty()) {
-                properties.put(heading.get(i), row.cell(i));
-            }
-        }
-        return BusinessMapper.item(where, properties);
+        Item item = item("line " + row.number(), cells);
+        return row.isWhole() ? item : item.unreadable("the quotes do not match");
     }
 
-    private void readLines() throws IOException {
+    private Item item(String where, Object value) {
+        return value instanceof JsonObject one
+                ? BusinessMapper.item(where, one, columns)
+                : item(where, JsonObject.of("text", value)).unreadable("no JSON object");
+    }
+
+    private void readLines(Consumer<Item> items) throws IOException {
         try (BufferedReader lines = FileEncoding.reader(path, charset)) {
             long number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
                 String text = clean(line);
                 if (!text.isEmpty()) {
-                    String where = "line " + number;
-                    items.accept(object(text)
-                            .map(one -> BusinessMapper.item(where, one))
-                            .orElseGet(() -> Item.unreadable(where, "no JSON object")));
+                    items.accept(item(
+                            "line " + number,
+                            object(text).map(Object.class::cast).orElse(text)));
                 }
             }
         }
     }
 
     /** Reads the file as one JSON value: an object with a list, an array or a single object. */
-    private void readWhole() throws IOException {
+    private void readWhole(Consumer<Item> items) throws IOException {
         String text;
         try (BufferedReader lines = FileEncoding.reader(path, charset)) {
             text = clean(lines.lines().collect(Collectors.joining("\n")));
@@ -147,11 +150,7 @@ final class BusinessFile {
             throw new UnclearFileException("the file is no JSON: " + e.getMessage());
         }
         for (int i = 0; i < all.size(); i++) {
-            String where = "feature " + (i + 1);
-            items.accept(
-                    all.get(i) instanceof JsonObject one
-                            ? BusinessMapper.item(where, one)
-                            : Item.unreadable(where, "no JSON object"));
+            items.accept(item("feature " + (i + 1), all.get(i)));
         }
     }
 

@@ -2,9 +2,14 @@ package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.json.JsonReader;
+import io.windlass.features.places.PlacesFeature;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
 import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -15,7 +20,7 @@ import java.util.stream.Stream;
 final class BusinessMapper {
     private static final Pattern DECIMAL_COMMA = Pattern.compile("^[+-]?[0-9]{1,3},[0-9]+$");
     private static final Pattern OSM_ID = Pattern.compile("(node/|way/|relation/|[nwra])[0-9]+");
-    private static final Pattern URL = Pattern.compile("https?://\\S+");
+    private static final Pattern OFFSET_BEFORE_ZONE = Pattern.compile("^\\(?(GMT|UTC)\\S* (?=\\S+/)");
     private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+){1,9}([/?]\\S*)?");
     private static final List<String> ELEMENTS = List.of("node", "way", "relation");
 
@@ -23,58 +28,68 @@ final class BusinessMapper {
     private static final Set<String> NO_CATEGORY =
             Set.of("node", "way", "relation", "multipolygon", "place", "yes", "no");
 
-    private static final int CATEGORIES_MAX = 10;
     private static final int CATEGORY_CHARS_MAX = 64;
-    private static final int PHONE_CHARS_MAX = 100;
-    private static final int ADDRESS_CHARS_MAX = 300;
-    private static final int TEXT_CHARS_MAX = 500;
+
+    /** The node's own rules for the members of a business. */
+    private static final Map<String, Field<?>> FIELDS =
+            PlacesFeature.businessFields().stream().collect(Collectors.toMap(Field::name, field -> field));
 
     private final Entry entry;
+    private final ColumnMap columns;
     private final JsonObject business = new JsonObject();
-    private final List<String> leftOut = new ArrayList<>();
+    private final Map<String, String> leftOut = new LinkedHashMap<>();
 
-    private BusinessMapper(JsonObject record) {
-        entry = new Entry(record);
+    private BusinessMapper(JsonObject record, ColumnMap columns) {
+        this.entry = new Entry(record, columns);
+        this.columns = columns;
     }
 
     /** Converts a GeoJSON feature, an element of OpenStreetMap, or any object or row. */
-    static Item item(String where, JsonObject one) {
+    static Item item(String where, JsonObject one, ColumnMap columns) {
         if (!"Feature".equals(one.getValue("type"))) {
-            return new BusinessMapper(one).item(where, Optional.empty(), Optional.empty());
-        }
-        Optional<double[]> place = Geometry.centre(one.getValue("geometry"));
-        if (place.isEmpty()) {
-            return Item.unreadable(where, "no coordinates");
+            return new BusinessMapper(one, columns).convert(where, one, Optional.empty(), Optional.empty());
         }
         JsonObject properties = one.getValue("properties") instanceof JsonObject some ? some : new JsonObject();
         Optional<String> id = Optional.ofNullable(one.getValue("id")).map(Object::toString);
-        return new BusinessMapper(properties).item(where, id, place);
+        return new BusinessMapper(properties, columns)
+                .convert(where, one, id, Geometry.centre(one.getValue("geometry")));
     }
 
-    private Item item(String where, Optional<String> featureId, Optional<double[]> place) {
-        Optional<String> id = id().or(() -> featureId).or(() -> entry.first(BusinessField.REFERENCE));
-        // Google's name is the path of the resource.
-        Optional<String> name = entry.texts("displaynametext").findFirst().or(() -> entry.first(BusinessField.NAME));
+    private Item convert(String where, JsonObject source, Optional<String> featureId, Optional<double[]> place) {
+        Optional<String> id = columns.isGiven(BusinessField.BUSINESS_ID)
+                ? id()
+                : id().or(() -> featureId).or(() -> entry.first(BusinessField.REFERENCE));
+        Optional<String> name = entry.first(BusinessField.NAME);
+        put("business_id", id);
+        put("name", name);
+        // GeoJSON has the longitude first (RFC 7946, section 3.1.1).
+        putAxis(BusinessField.LATITUDE, place.map(point -> point[1]));
+        putAxis(BusinessField.LONGITUDE, place.map(point -> point[0]));
+        putCategories();
+        putDetails();
+        putMetadata();
+        Item item = new Item(where, source, entry, Item.Kind.READ, "", business, leftOut);
         // Osmium's short ids, such as n7, are ordinary ones in a table.
         boolean isElement = id.filter(OSM_ID.asMatchPredicate())
                 .filter(text -> place.isPresent() || text.contains("/"))
                 .isPresent();
         if (name.isEmpty() && isElement) {
-            return Item.skipped(where, "no name");
+            return item.skipped("no name");
         }
-        id.ifPresent(text -> business.put("business_id", text));
-        name.ifPresent(text -> business.put("name", text));
-        for (BusinessField axis : List.of(BusinessField.LATITUDE, BusinessField.LONGITUDE)) {
-            entry.first(axis).ifPresent(text -> business.put(axis.word(), degrees(text)));
-        }
-        // GeoJSON has the longitude first (RFC 7946, section 3.1.1).
-        place.ifPresent(point -> business.put("longitude", point[0]).put("latitude", point[1]));
         if (!business.containsKey("latitude") && entry.has("type", "way", "relation")) {
-            return Item.unreadable(where, "no coordinates: ask Overpass for \"out center\"");
+            return item.unreadable("no coordinates: ask Overpass for \"out center\"");
         }
-        putCategories();
-        putDetails();
-        return Item.read(where, business, leftOut);
+        return BusinessField.NEEDED.stream()
+                .map(BusinessField::word)
+                .filter(member -> !business.containsKey(member))
+                .findFirst()
+                .map(member -> item.unreadable(leftOut.getOrDefault(member, member + " is required")))
+                .orElse(item);
+    }
+
+    private void putAxis(BusinessField axis, Optional<Double> ofGeometry) {
+        Optional<Object> ofColumn = entry.first(axis).map(BusinessMapper::degrees);
+        put(axis.word(), ofGeometry.isEmpty() || columns.isGiven(axis) ? ofColumn : ofGeometry);
     }
 
     /** OpenStreetMap numbers nodes, ways and relations separately. */
@@ -95,17 +110,15 @@ final class BusinessMapper {
                 .flatMap(words -> Stream.of(words.split("[,;|]", -1)))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty() && !NO_CATEGORY.contains(word));
-        List<String> all = Stream.concat(main, further).distinct().toList();
-        List<String> kept = all.stream()
-                .filter(word -> word.length() <= CATEGORY_CHARS_MAX)
-                .limit(CATEGORIES_MAX)
-                .toList();
-        if (kept.size() < all.size()) {
-            leftOut.add("some categories");
-        }
-        kept.stream().findFirst().ifPresent(first -> business.put("category", first));
-        if (kept.size() > 1) {
-            business.put("categories", new JsonArray(kept));
+        for (String word : Stream.concat(main, further).distinct().toList()) {
+            if (word.length() > CATEGORY_CHARS_MAX) {
+                leftOut.put("categories", "a category must have at most " + CATEGORY_CHARS_MAX + " characters");
+            } else if (business.containsKey("category")) {
+                JsonArray kept = business.getJsonArray("categories", JsonArray.of(business.getValue("category")));
+                put("categories", Optional.of(kept.copy().add(word)));
+            } else {
+                put("category", Optional.of(word));
+            }
         }
     }
 
@@ -114,25 +127,41 @@ final class BusinessMapper {
                 || entry.has("businessstatus", "CLOSED_PERMANENTLY", "CLOSED_TEMPORARILY")
                 || entry.has("isopen", "0")
                 || entry.has("isclosed", "true");
-        put("address", address(), ADDRESS_CHARS_MAX);
-        put("hours", isClosed ? Optional.of("closed") : EntryHours.of(entry), TEXT_CHARS_MAX);
-        put("time_zone", entry.first(BusinessField.TIME_ZONE), TEXT_CHARS_MAX);
+        put("address", address());
+        put("hours", isClosed ? Optional.of("closed") : EntryHours.of(entry, columns));
+        put(
+                "time_zone",
+                entry.first(BusinessField.TIME_ZONE)
+                        .map(text -> OFFSET_BEFORE_ZONE.matcher(text).replaceFirst("")));
         // A table guards a leading plus with an apostrophe.
-        put("phone", entry.first(BusinessField.PHONE).map(text -> text.replaceFirst("^'", "")), PHONE_CHARS_MAX);
-        put("website", entry.first(BusinessField.WEBSITE).flatMap(this::url), TEXT_CHARS_MAX);
-        JsonObject metadata = new JsonObject();
+        put("phone", entry.first(BusinessField.PHONE).map(text -> text.replaceFirst("^'", "")));
+        put(
+                "website",
+                entry.first(BusinessField.WEBSITE)
+                        .map(text -> HOST.matcher(text).matches() ? "http://" + text : text));
+    }
+
+    private void putMetadata() {
+        columns.metadata()
+                .forEach((name, column) -> entry.texts(column).findFirst().ifPresent(text -> addMetadata(name, text)));
         for (BusinessField field : List.of(BusinessField.EMAIL, BusinessField.RATING, BusinessField.REVIEW_COUNT)) {
-            fitting(field.word(), entry.first(field), TEXT_CHARS_MAX)
-                    .ifPresent(text -> metadata.put(field.word(), text));
+            entry.first(field).ifPresent(text -> addMetadata(field.word(), text));
         }
         for (Object own : entry.at("metadata")) {
             if (own instanceof JsonObject members) {
-                members.forEach(one -> metadata.put(one.getKey(), String.valueOf(one.getValue())));
+                members.forEach(one -> addMetadata(one.getKey(), String.valueOf(one.getValue())));
+            } else {
+                put("metadata", Optional.of(own));
             }
         }
-        if (!metadata.isEmpty()) {
-            business.put("metadata", metadata);
-        }
+    }
+
+    private void addMetadata(String name, String text) {
+        put(
+                "metadata",
+                Optional.of(business.getJsonObject("metadata", new JsonObject())
+                        .copy()
+                        .put(name, text)));
     }
 
     /** Joins the parts in the order street, house number, postcode, city. */
@@ -158,30 +187,22 @@ final class BusinessMapper {
                 .orElse("");
     }
 
-    private Optional<String> url(String text) {
-        if (URL.matcher(text).matches()) {
-            return Optional.of(text);
+    /** Sets a member if the node would take the value, and otherwise notes the node's reason. */
+    private void put(String member, Optional<?> value) {
+        if (value.isEmpty()) {
+            return;
         }
-        if (HOST.matcher(text).matches()) {
-            return Optional.of("http://" + text);
+        Read<?> read = JsonReader.read(
+                        JsonObject.of(member, value.get()).toBuffer().getBytes())
+                .then(raw -> FIELDS.get(member).read(raw.get(member)));
+        if (read instanceof Read.Bad<?> bad) {
+            leftOut.put(member, bad.why().detail());
+        } else {
+            business.put(member, value.get());
         }
-        leftOut.add("website");
-        return Optional.empty();
     }
 
-    private void put(String member, Optional<String> value, int charsMax) {
-        fitting(member, value, charsMax).ifPresent(text -> business.put(member, text));
-    }
-
-    private Optional<String> fitting(String member, Optional<String> value, int charsMax) {
-        if (value.isPresent() && value.get().length() > charsMax) {
-            leftOut.add(member);
-            return Optional.empty();
-        }
-        return value.filter(text -> !text.isEmpty());
-    }
-
-    /** Parses a coordinate; invalid text is left for the node to report. */
+    /** Parses a coordinate; invalid text stays as it is. */
     private static Object degrees(String raw) {
         // Word processors and some spreadsheets write the Unicode minus sign.
         String plain = raw.replace('\u2212', '-');

@@ -6,9 +6,11 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,7 +23,11 @@ final class Entry {
 
     private final Map<String, List<Object>> values = new HashMap<>();
 
-    Entry(JsonObject record) {
+    private final Map<String, String> unread = new LinkedHashMap<>();
+    private final ColumnMap columns;
+
+    Entry(JsonObject record, ColumnMap columns) {
+        this.columns = columns;
         record.forEach(member -> add(member.getKey(), parsed(member.getKey(), member.getValue())));
     }
 
@@ -52,23 +58,34 @@ final class Entry {
             list.forEach(item -> add(path, item));
         } else if (value != null && !(value instanceof String text && text.isBlank())) {
             String letters = BusinessField.letters(path);
-            values.computeIfAbsent(letters, any -> new ArrayList<>()).add(value);
+            if (!letters.isEmpty()) {
+                values.computeIfAbsent(letters, any -> new ArrayList<>()).add(value);
+            }
             if (value instanceof JsonObject object) {
                 // Overpass has the tags of an element in an object of their own.
-                String prefix = letters.equals("tags") ? "" : letters;
+                String prefix = letters.equals("tags") ? "" : path + ".";
                 object.forEach(member -> add(prefix + member.getKey(), member.getValue()));
+            } else {
+                unread.put(letters, path);
             }
         }
     }
 
     /** The values at a path, objects included. */
     List<Object> at(String path) {
+        if (values.containsKey(path)) {
+            unread.values()
+                    .removeIf(name ->
+                            BusinessField.letters(name.split("[.]", -1)[0]).equals(path));
+            unread.remove(path);
+        }
         return values.getOrDefault(path, List.of());
     }
 
     /** The plain values at a path, each in one line. */
     Stream<String> texts(String path) {
-        return at(path).stream()
+        unread.remove(path);
+        return values.getOrDefault(path, List.of()).stream()
                 .filter(value -> !(value instanceof JsonObject))
                 .map(value -> LINE_BREAK.matcher(value.toString().strip()).replaceAll(", "))
                 .map(text -> CONTROL.matcher(text).replaceAll(" "));
@@ -76,7 +93,7 @@ final class Entry {
 
     /** The plain values of a field, those under its preferred names first. */
     Stream<String> all(BusinessField field) {
-        return field.names().stream().flatMap(this::texts);
+        return columns.names(field).stream().flatMap(this::texts);
     }
 
     Optional<String> first(BusinessField field) {
@@ -85,5 +102,14 @@ final class Entry {
 
     boolean has(String path, String... anyOf) {
         return texts(path).anyMatch(text -> Stream.of(anyOf).anyMatch(text::equalsIgnoreCase));
+    }
+
+    /** The columns whose values nobody has asked for, as the file spells them. */
+    List<String> unread() {
+        return List.copyOf(unread.values());
+    }
+
+    Set<String> paths() {
+        return values.keySet();
     }
 }

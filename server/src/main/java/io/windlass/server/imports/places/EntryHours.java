@@ -16,8 +16,8 @@ final class EntryHours {
     private EntryHours() {}
 
     /** The hours as one text. */
-    static Optional<String> of(Entry entry) {
-        return BusinessField.HOURS.names().stream()
+    static Optional<String> of(Entry entry, ColumnMap columns) {
+        return columns.names(BusinessField.HOURS).stream()
                 .map(name -> entry.at(name).stream().flatMap(EntryHours::rules).collect(Collectors.joining("; ")))
                 .filter(text -> !text.isEmpty())
                 .findFirst();
@@ -34,7 +34,7 @@ final class EntryHours {
                     .collect(Collectors.joining(", ")));
         }
         return object.stream()
-                .filter(day -> day.getValue() instanceof String || day.getValue() instanceof JsonArray)
+                .filter(day -> !(day.getValue() instanceof Boolean))
                 .map(day -> day.getKey() + " " + times(day.getValue()));
     }
 
@@ -44,7 +44,7 @@ final class EntryHours {
                     ? "off"
                     : ranges.stream().map(String::valueOf).collect(Collectors.joining(","));
         }
-        return value.toString().isBlank() ? "unknown" : value.toString();
+        return value == null || value.toString().isBlank() ? "unknown" : value.toString();
     }
 
     /** Yelp's API counts days from Monday as 0, and writes {@code 1730}. */

@@ -16,9 +16,7 @@ final class Geometry {
     /** The middle of a geometry: its longitude and latitude. */
     static Optional<double[]> centre(Object geometry) {
         List<double[]> places = new ArrayList<>();
-        if (geometry instanceof JsonObject object) {
-            collect(object.getValue("coordinates"), places);
-        }
+        collect(geometry, places);
         if (places.isEmpty()) {
             return Optional.empty();
         }
@@ -33,6 +31,9 @@ final class Geometry {
     }
 
     private static void collect(Object coordinates, List<double[]> places) {
+        if (coordinates instanceof JsonObject geometry) {
+            collect(geometry.getValue("coordinates", geometry.getValue("geometries")), places);
+        }
         if (!(coordinates instanceof JsonArray list)) {
             return;
         }

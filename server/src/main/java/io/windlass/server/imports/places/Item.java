@@ -1,16 +1,25 @@
 package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonObject;
-import java.util.List;
+import java.util.Map;
 
 /**
  * An entry of a file.
  *
  * @param where its line, or its number among the features
- * @param business the request body; empty unless the entry was read
- * @param trouble what the user is told; empty if the whole business was read
+ * @param source the entry as the file has it
+ * @param trouble the reason why it was not read
+ * @param business the request body
+ * @param leftOut the reason for each optional member that the business lacks
  */
-record Item(String where, Kind kind, JsonObject business, String trouble) {
+record Item(
+        String where,
+        JsonObject source,
+        Entry entry,
+        Kind kind,
+        String trouble,
+        JsonObject business,
+        Map<String, String> leftOut) {
     enum Kind {
         READ,
         /** It is no business, and no error. */
@@ -18,19 +27,12 @@ record Item(String where, Kind kind, JsonObject business, String trouble) {
         UNREADABLE
     }
 
-    /** A business, without the members {@code leftOut}. */
-    static Item read(String where, JsonObject business, List<String> leftOut) {
-        String trouble =
-                leftOut.isEmpty() ? "" : "taken without " + String.join(", ", leftOut) + ": too long or not valid";
-        return new Item(where, Kind.READ, business, trouble);
+    Item skipped(String reason) {
+        return new Item(where, source, entry, Kind.SKIPPED, reason, business, leftOut);
     }
 
-    static Item skipped(String where, String reason) {
-        return new Item(where, Kind.SKIPPED, new JsonObject(), reason);
-    }
-
-    static Item unreadable(String where, String trouble) {
-        return new Item(where, Kind.UNREADABLE, new JsonObject(), trouble);
+    Item unreadable(String reason) {
+        return new Item(where, source, entry, Kind.UNREADABLE, reason, business, leftOut);
     }
 
     boolean isRead() {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -25,16 +25,16 @@ final class OsmFile {
     private static final Set<String> ELEMENTS = Set.of("node", "way", "relation");
 
     private final Map<String, JsonArray> places = new HashMap<>();
-    private final Consumer<Item> items;
+    private final BiConsumer<String, JsonObject> items;
     private String id = "";
     private JsonObject tags = new JsonObject();
     private JsonArray points = new JsonArray();
 
-    private OsmFile(Consumer<Item> items) {
+    private OsmFile(BiConsumer<String, JsonObject> items) {
         this.items = items;
     }
 
-    static void read(Path path, Consumer<Item> items) throws IOException {
+    static void read(Path path, BiConsumer<String, JsonObject> items) throws IOException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         OsmFile file = new OsmFile(items);
@@ -76,7 +76,7 @@ final class OsmFile {
         Geometry.centre(geometry).ifPresent(place -> places.put(id, JsonArray.of(place[0], place[1])));
         if (BusinessField.TAG.names().stream().anyMatch(tags::containsKey)) {
             JsonObject feature = JsonObject.of("type", "Feature", "id", id, "geometry", geometry, "properties", tags);
-            items.accept(BusinessMapper.item(id, feature));
+            items.accept(id, feature);
         }
     }
 

@@ -29,13 +29,12 @@ final class Repeats {
             return item;
         }
         if (earlier.content.equals(own.content)) {
-            return Item.skipped(item.where(), "the same as " + earlier.where);
+            return item.skipped("the same as " + earlier.where);
         }
         String shared = business.containsKey("business_id")
                 ? "the id " + business.getString("business_id")
                 : "name, coordinates and address";
-        return Item.unreadable(
-                item.where(), "shares " + shared + " with " + earlier.where + ": give each an id of its own");
+        return item.unreadable("shares " + shared + " with " + earlier.where + ": give each an id of its own");
     }
 
     /** The id, or what the node derives one from. */
@@ -51,11 +50,9 @@ final class Repeats {
     }
 
     private static String degrees(Object value) {
-        return value instanceof Number number && Double.isFinite(number.doubleValue())
-                ? BigDecimal.valueOf(number.doubleValue())
-                        .setScale(PLACES, RoundingMode.HALF_EVEN)
-                        .toString()
-                : String.valueOf(value);
+        return BigDecimal.valueOf(((Number) value).doubleValue())
+                .setScale(PLACES, RoundingMode.HALF_EVEN)
+                .toString();
     }
 
     private static Id128 hash(String text) {

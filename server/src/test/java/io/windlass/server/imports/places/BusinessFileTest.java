@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -163,7 +164,7 @@ class BusinessFileTest {
                 items("name,lat,lon,url,hours\na,1,2,n/a," + "x".repeat(501)).get(0);
 
         assertEquals(Set.of("name", "latitude", "longitude"), item.business().fieldNames());
-        assertEquals("taken without hours, website: too long or not valid", item.trouble());
+        assertEquals(Set.of("hours", "website"), item.leftOut().keySet());
     }
 
     @Test
@@ -197,8 +198,10 @@ class BusinessFileTest {
     void anElementOfOpenStreetMapWithoutANameIsSkipped() throws IOException {
         Item bench = items("@id\t@type\t@lat\t@lon\tname\n7\tnode\t1\t2\t\n").get(0);
 
-        assertEquals(Item.skipped("line 2", "no name"), bench);
-        assertTrue(items("id,name,lat,lon\na1,,1,2\n").get(0).isRead(), "the node refuses it");
+        assertEquals(bench.skipped("no name"), bench);
+        assertEquals(
+                "line 2: name is required",
+                words(items("id,name,lat,lon\na1,,1,2\n").get(0)));
     }
 
     @Test
@@ -219,7 +222,9 @@ class BusinessFileTest {
 
     private List<Item> items(String text) throws IOException {
         List<Item> items = new ArrayList<>();
-        BusinessFile.read(Files.writeString(directory.resolve("export"), text), Optional.empty(), items::add);
+        new BusinessFile(
+                        Files.writeString(directory.resolve("export"), text), Optional.empty(), new ColumnMap(Map.of()))
+                .read(items::add);
         return items;
     }
 
@@ -241,7 +246,8 @@ class BusinessFileTest {
         UnclearFileException refusal = assertThrows(UnclearFileException.class, () -> read(text, codePage));
         assertTrue(refusal.getMessage().contains("--encoding windows-1252"), refusal::getMessage);
         List<String> read = new ArrayList<>();
-        BusinessFile.read(directory.resolve("businesses"), Optional.of(codePage), item -> read.add(words(item)));
+        new BusinessFile(directory.resolve("businesses"), Optional.of(codePage), new ColumnMap(Map.of()))
+                .read(item -> read.add(words(item)));
         assertEquals(List.of("Café  1 2"), read);
     }
 
@@ -265,7 +271,7 @@ class BusinessFileTest {
     private List<String> read(String text, Charset charset) throws IOException {
         Path file = Files.writeString(directory.resolve("businesses"), text, charset);
         List<String> read = new ArrayList<>();
-        BusinessFile.read(file, Optional.empty(), item -> read.add(words(item)));
+        new BusinessFile(file, Optional.empty(), new ColumnMap(Map.of())).read(item -> read.add(words(item)));
         return read;
     }
 

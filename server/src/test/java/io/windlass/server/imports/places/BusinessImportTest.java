@@ -1,0 +1,88 @@
+package io.windlass.server.imports.places;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.server.cli.VerbRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Dry runs, which need no node. */
+class BusinessImportTest {
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id", "timezone", "address", "hours", "phone", "url", "type", "email", "metadata"})
+    void noOptionalValueCostsABusiness(String column) throws IOException {
+        VerbRun run =
+                dryRun("name,lat,lon," + column + "\na,1,2," + "x".repeat(600)).done();
+
+        has(run.output(), "{'name':'a','latitude':1,'longitude':2}");
+        has(run.errors(), "invalid values that were left out");
+    }
+
+    @Test
+    void everyColumnIsKeptOrNamed() throws IOException {
+        VerbRun run = dryRun("""
+    name,lat,lon,Timezone,addr:street_address,Floor,hours
+    a,1,2,GMT+1:00 Europe/Vienna,Lane 4,3,"%s",extra
+    """.formatted("Mo 9-17\n".repeat(7))).done();
+
+        has(run.output(), "'address':'Lane 4'");
+        has(run.output(), "'time_zone':'Europe/Vienna'");
+        has(run.errors(), "--map): Floor (1), column 8 (1)");
+        has(
+                dryRun("{\"name\":\"a\",\"lat\":1,\"lon\":2,\"address\":{\"road\":\"b\"}}")
+                        .errors(),
+                "address.road (1)");
+    }
+
+    @Test
+    void aMapOverridesTheUsualNames() throws IOException {
+        String table = "id,Firma,x,y,WLAN\n7,a,1,2,ja";
+        VerbRun run = dryRun(
+                table,
+                "--map=name=Firma",
+                "--map=latitude=x",
+                "--map=longitude=y",
+                "--map=business_id=",
+                "--map=metadata.wifi=WLAN");
+
+        has(run.done().output(), "{'name':'a','latitude':1,'longitude':2,'metadata':{'wifi':'ja'}}");
+        dryRun(table).refused(1, "--map name=COLUMN");
+        dryRun(table, "--map=nmae=Firma").refused(1, "no field nmae");
+        dryRun(table, "--map=name=Firma", "--map=phone=Fon").refused(1, "does not have: Fon");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name;lat;lon\na;1;2\nb, c;148;2",
+                "[{\"name\":\"a\",\"lat\":1,\"lon\":2},{\"name\":\"b, c\",\"lat\":148,\"lon\":2}]"
+            })
+    void correctedRejectsCanBeImported(String text) throws IOException {
+        Path rejects = directory.resolve("rejects");
+        dryRun(text, "--rejects=" + rejects).refused(1, "refused a part");
+        String written = Files.readString(rejects);
+
+        has(written, "latitude must be");
+        has(dryRun(written.replace("148", "48")).done().output(), "{'name':'b, c','latitude':48,'longitude':2}\n1 ");
+        dryRun(text, "--rejects=" + directory.resolve("shops")).refused(1, "would overwrite");
+    }
+
+    private VerbRun dryRun(String text, String... options) throws IOException {
+        Path file = Files.writeString(directory.resolve("shops"), text);
+        return VerbRun.of(Stream.concat(Stream.of("import", "--dry-run", file.toString()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private static void has(String text, String part) {
+        assertTrue(text.contains(part.replace('\'', '"')), text);
+    }
+}
