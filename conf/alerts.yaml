@@ -278,6 +278,22 @@ groups:
           summary: "{{ $labels.instance }} cannot log the notifications that are due"
           description: "The log of the node says why; if it is silent, a tenant has more groups or waiting messages than the limits allow."
 
+      - alert: WindlassConsumerLag
+        expr: max by (tenant, topic, group) (windlass_queue_lag_seconds) > 900
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The group {{ $labels.group }} is more than 15 minutes behind in {{ $labels.topic }}"
+          description: "GET /v1/groups/GROUP shows its members and offsets. Start or add consumers, or delete a group that is no longer used."
+
+      - alert: WindlassDeadLetters
+        expr: sum by (tenant, topic, group) (windlass_queue_dead_letters) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The group {{ $labels.group }} has dead letters in {{ $labels.topic }}"
+          description: "GET /v1/topics/TOPIC/dead-letters shows the reasons. Redrive or delete them."
+
       - alert: WindlassNotificationsFail
         expr: increase(windlass_notifications_failed_total[15m]) > 3
         labels: {severity: page}

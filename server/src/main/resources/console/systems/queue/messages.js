@@ -148,12 +148,14 @@ export async function messageDetail({ topic, partition, offset }) {
   const answer = await get(path);
   const [message] = answer.messages;
   if (String(message?.offset) !== offset) throw new Problem(404, 'The partition has no message at this offset.');
-  const headers = Object.entries(message.headers);
+  /** @type {Json[]} */
+  const headers = message.header_list ?? Object.entries(message.headers).map(([name, value]) => ({ name, value }));
   return html`${heading(`Message ${partition}:${offset}`, {
     parents: [{ text: 'Queue', href: '/console/queue' }, { text: topic, href: topicPage(topic) }] })}
   ${card('Value', whole(message, 'value'))}
   ${columns(html`<div class="stack">${card('Key', whole(message, 'key'))}${card('Headers', table('Headers', [
-    { label: 'Name', cell: ([name]) => id(name) }, { label: 'Value', cell: ([, value]) => id(value) },
+    { label: 'Name', cell: (row) => id(row.name) },
+    { label: 'Value', cell: (row) => (row.value === null ? 'none' : html`${id(row.value)} ${row.encoding ?? ''}`) },
   ], headers, html`<p class="quiet">None.</p>`))}</div>`, card('Details', facts({
     Partition: link(withQuery(topicPage(topic), { partition, until: offset }), partition),
     Offset: number(message.offset), Time: time(message.time), Size: bytes(message.size), 'CRC-32C': message.crc,

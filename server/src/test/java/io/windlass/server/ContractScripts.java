@@ -2,10 +2,17 @@ package io.windlass.server;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.state.Serials;
 import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.BeginIncarnation;
+import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -160,8 +167,21 @@ final class ContractScripts {
                 Map.of("segment.ms", "60000"));
         run.call("GET /v1/topics");
         run.call("GET /v1/topics/{topic}", "topic", "t");
-        var binary = Map.of("value", "/w==", "encoding", "base64");
-        run.call("POST /v1/topics/{topic}/messages", "topic", "t", "messages", List.of(binary, Map.of("key", "k")));
+        var binary = Map.of(
+                "value",
+                "/w==",
+                "encoding",
+                "base64",
+                "message_id",
+                "1",
+                "header_list",
+                List.of(Map.of("name", "a", "value", "/w==", "encoding", "base64"), Map.of("name", "a")));
+        run.call(
+                "POST /v1/topics/{topic}/messages",
+                "topic",
+                "t",
+                "messages",
+                List.of(binary, Map.of("key", "k"), Map.of("message_id", "1")));
         run.call("POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("t"));
         run.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", List.of("t-0-0-1", "t-0-1-1"));
         run.call("GET /v1/topics/{topic}/dead-letters", "topic", "t");
@@ -173,6 +193,10 @@ final class ContractScripts {
                 "0",
                 "offset",
                 "0");
+        run.call("DELETE /v1/topics/{topic}/dead-letters", "topic", "t");
         run.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
+        run.submit(new Take(
+                new Group.Id(0, "old"), "", List.of(new Portion("t", new TopicPartition.Id(1, 0), 0, 1, 0, true)), 1));
+        run.submit(new ClaimMessageIds(new Topic.Id(0, "t"), List.of(new ClaimMessageIds.Claim(new Id128(1, 2), 0))));
     }
 }

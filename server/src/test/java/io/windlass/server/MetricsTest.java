@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -81,10 +82,41 @@ class MetricsTest {
         Future.all(ports).await();
         Client client = new Client(URI.create("http://127.0.0.1:" + ports.get(0).result()));
         client.get("/v1/accounts/nobody").expect(404);
+        consume(client);
         System.gc();
         scraped = Await.until(
                 () -> client.get("/metrics").expect(200).body(),
                 text -> text.contains("jvm_gc_pause_seconds") && text.contains(READY));
+        scraped += Await.until(
+                () -> ports.stream()
+                        .flatMap(port -> new Client(URI.create("http://127.0.0.1:" + port.result()))
+                                .get("/metrics")
+                                .body()
+                                .lines())
+                        .filter(line -> line.matches(".*windlass_queue_(lag|open|dead|delayed).*"))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining()),
+                text -> text.contains("delayed_messages{"));
+    }
+
+    /** Leaves one dead letter, two open messages, one unread and one delayed. */
+    private static void consume(Client client) {
+        Await.until(
+                () -> client.put("/v1/topics/jobs", "{\"max_deliveries\":1}").status(), status -> status < 300);
+        client.post("/v1/topics/jobs/messages", "{\"messages\":[{},{},{},{}]}").expect(200);
+        String receipt = client.post("/v1/groups/g/poll", "{\"member\":\"m\",\"topics\":[\"jobs\"],\"limit\":3}")
+                .at("/messages/0/receipt");
+        client.post("/v1/groups/g/nack", "{\"receipts\":[\"" + receipt + "\"]}").expect(200);
+        client.post("/v1/topics/jobs/messages", "{\"messages\":[{\"deliver_at\":\"2100-01-01T00:00:00Z\"}]}")
+                .expect(200);
+    }
+
+    @Test
+    void theQueueShowsItsBacklogByGroupAndTopic() {
+        Map.of("lag_messages", 3, "open_messages", 2, "dead_letters", 1)
+                .forEach((name, count) -> assertTrue(
+                        scraped.contains(name + "{group=\"g\",tenant=\"0\",topic=\"jobs\"} " + count + ".0"), name));
+        assertTrue(scraped.contains("windlass_queue_delayed_messages{tenant=\"0\",topic=\"jobs\"} 1.0"));
     }
 
     @AfterAll

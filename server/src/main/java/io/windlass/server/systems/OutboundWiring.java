@@ -9,6 +9,7 @@ import io.windlass.edge.node.outbound.HttpCalls;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.OutsideCalls;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
@@ -34,9 +35,12 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
         EffectRuns effects = new EffectRuns(vertx.getOrCreateContext(), outside);
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
+        var lag = Engines.find(features, QueueFeature.class).map(queue -> new QueueMeters(queue, registry));
+        lag.ifPresent(all -> vertx.setPeriodic(QueueMeters.PERIOD_MILLIS, timer -> all.publish()));
         service.whenHosted(partition -> {
             effects.serve(partition);
             feeds.ifPresent(all -> all.serve(partition));
+            lag.ifPresent(all -> all.serve(partition));
         });
     }
 

@@ -62,6 +62,20 @@ class QueueIT {
                     .post(MESSAGES, message("p0", 0))
                     .expect(200)
                     .has("/results/0/offset", acknowledgedOffset("p0 0"));
+            repeat(server.client());
+        }
+    }
+
+    /** A topic's document can be put back, and a request with a key can be sent again. */
+    private static void repeat(Client client) {
+        String topic = client.put("/v1/topics/a", "{\"config\":{\"segment.bytes\":\"9999\"}}")
+                .expect(201)
+                .body();
+        assertEquals(topic, client.put("/v1/topics/a", topic).expect(200).body());
+        client.put("/v1/topics/b", topic).expect(400);
+        for (int i = 0; i < 2; i++) {
+            client.post("/v1/topics/a/messages", "{\"messages\":[{},{}]}", "Idempotency-Key", "k")
+                    .has("/results/1/offset", "1");
         }
     }
 

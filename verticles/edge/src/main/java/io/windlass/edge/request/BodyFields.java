@@ -6,6 +6,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.packed.ItemTexts;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,9 @@ final class BodyFields {
     private final byte[][] quoted;
     private final JsonValues.Names serialized;
 
+    /** The indexes of the path parameters that the body may repeat, by name. */
+    private final Map<String, Integer> repeatable = new HashMap<>();
+
     private BodyFields(List<Field<?>> fields, Predicate<Field<?>> isMember) {
         places = IntStream.range(0, fields.size())
                 .filter(i -> isMember.test(fields.get(i)))
@@ -34,6 +38,19 @@ final class BodyFields {
     /** The fields of the body among all fields of an endpoint. */
     static BodyFields ofBody(List<Field<?>> fields) {
         return new BodyFields(fields, field -> field.place() == Field.Place.BODY);
+    }
+
+    /** The same for a PUT, which takes a document back with the ids of its path. */
+    static BodyFields ofDocument(List<Field<?>> fields) {
+        BodyFields body = ofBody(fields);
+        fields.stream()
+                .filter(field -> field.place() == Field.Place.PATH)
+                .forEach(field -> body.repeatable.put(field.name(), fields.indexOf(field)));
+        return body;
+    }
+
+    private boolean repeats(String name, Object value, Object[] raws) {
+        return repeatable.containsKey(name) && value.equals(raws[repeatable.get(name)]);
     }
 
     /** All fields, for protocols that also send path and query parameters as members. */
@@ -126,7 +143,7 @@ final class BodyFields {
             int found = find(name.get(), guess);
             Object value = in.value();
             if (found < 0) {
-                unknown = unknown.isPresent() ? unknown : name;
+                unknown = unknown.isPresent() || repeats(name.get(), value, raws) ? unknown : name;
             } else if (raws[places[found]] == null) {
                 raws[places[found]] = value;
                 guess = found + 1;
@@ -144,7 +161,7 @@ final class BodyFields {
             int found = find(member.getKey(), 0);
             if (found >= 0) {
                 raws[places[found]] = member.getValue();
-            } else if (unknown.isEmpty()) {
+            } else if (unknown.isEmpty() && !repeats(member.getKey(), member.getValue(), raws)) {
                 unknown = Optional.of(member.getKey());
             }
         }

@@ -57,7 +57,9 @@ public final class RequestReader {
         this.endpoint = endpoint;
         this.fields = declared.toArray(new Field<?>[0]);
         this.names = declared.stream().map(Field::name).toList();
-        this.body = BodyFields.ofBody(declared);
+        this.body = endpoint.method() == Endpoint.Method.PUT
+                ? BodyFields.ofDocument(declared)
+                : BodyFields.ofBody(declared);
         this.all = BodyFields.ofAll(declared);
         this.pathIndexes = pathIndexes(endpoint, path);
         this.seenIndex = declared.indexOf(Freshness.SEEN);

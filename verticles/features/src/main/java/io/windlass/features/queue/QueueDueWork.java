@@ -7,7 +7,7 @@ import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.RemoveGroup;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Producer;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.SentId;
@@ -63,7 +63,8 @@ interface QueueDueWork extends Feature<Topics> {
         messages(committed, deadlines, due);
         indexes(committed, due);
         groups(committed.readers, deadlines, due);
-        forget(committed.deadLetters.byEnd.due(deadlines, DUE_MAX), DeadLetter::id, ForgetLetters::new, due);
+        forget(committed.deliveries.byEnd.due(deadlines, DUE_MAX), Delivery::id, ForgetLetters::new, due);
+        forget(committed.deliveries.obsolete(), id -> id, ForgetLetters::new, due);
         due.addAll(TransactionTimers.due(committed, deadlines));
         due.addAll(OutboxTimers.due(committed, deadlines));
         committed.orphans.next(deadlines).map(RemoveOrphans::new).ifPresent(due::add);
@@ -99,7 +100,7 @@ interface QueueDueWork extends Feature<Topics> {
                 due.add(new Trim(partition.id()));
             }
         }
-        rows.delayedByTime.due(deadlines, DUE_MAX).forEach(message -> due.add(new Deliver(message.id())));
+        rows.schedule.due(deadlines).limit(DUE_MAX).map(Deliver::new).forEach(due::add);
         rows.messageIds.due(deadlines, DUE_MAX).forEach(topic -> due.add(new TurnIds(topic)));
         forget(rows.sentIdsByEnd.due(deadlines, DUE_MAX), SentId::id, ForgetSentIds::new, due);
         Deadlines idle = deadlines.delayedBy(ForgetProducers.IDLE_NANOS);

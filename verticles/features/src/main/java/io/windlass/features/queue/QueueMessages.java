@@ -10,6 +10,7 @@ import io.windlass.features.queue.groups.Assigned;
 import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Buried;
 import io.windlass.features.queue.groups.Bury;
+import io.windlass.features.queue.groups.DeleteLetters;
 import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.Extend;
 import io.windlass.features.queue.groups.Extended;
@@ -20,6 +21,7 @@ import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.Joined;
 import io.windlass.features.queue.groups.JoiningEnded;
 import io.windlass.features.queue.groups.KeysNoted;
+import io.windlass.features.queue.groups.Lease;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.Left;
 import io.windlass.features.queue.groups.LettersForgotten;
@@ -30,6 +32,7 @@ import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.groups.Seen;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.groups.Take;
@@ -38,6 +41,7 @@ import io.windlass.features.queue.outbox.OutboxCommand;
 import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.BeginIncarnation;
+import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
 import io.windlass.features.queue.topics.CopiesConfirmed;
@@ -99,6 +103,10 @@ final class QueueMessages {
             NumberProducer.class,
             ForgetProducers.class,
             Take.class,
+            Lease.class,
+            DeleteLetters.class,
+            ReviseQueue.class,
+            ClaimMessageIds.class,
             Acknowledge.class,
             Bury.class,
             Redrive.class,
@@ -137,6 +145,10 @@ final class QueueMessages {
             ProducerNumbered.class,
             ProducersForgotten.class,
             Taken.class,
+            Lease.Leased.class,
+            DeleteLetters.LettersDeleted.class,
+            ReviseQueue.QueueRevised.class,
+            ClaimMessageIds.MessageIdsClaimed.class,
             Acknowledged.class,
             Buried.class,
             Redriven.class,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
@@ -112,7 +113,12 @@ public final class Records<K, R> {
      * @param by extracts the sort key; the row's texts and lists are empty in this call
      */
     public SortedRecords<R> sortedBy(ToLongFunction<R> by) {
-        SortedRecords<R> index = new SortedRecords<>(this, by);
+        return sortedBy(by, row -> true);
+    }
+
+    /** Creates a sorted index over some of the committed rows. */
+    public SortedRecords<R> sortedBy(ToLongFunction<R> by, Predicate<R> isListed) {
+        SortedRecords<R> index = new SortedRecords<>(this, by, isListed);
         follow(index);
         return index;
     }

@@ -3,6 +3,7 @@ package io.windlass.kernel.record;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -16,6 +17,7 @@ public final class SortedRecords<R> implements RecordFollower<R> {
 
     private final Records<?, R> records;
     private final ToLongFunction<R> by;
+    private final Predicate<R> isListed;
     private final TreeSet<Entry> entries = new TreeSet<>();
 
     private record Entry(long number, int row) implements Comparable<Entry> {
@@ -26,7 +28,8 @@ public final class SortedRecords<R> implements RecordFollower<R> {
         }
     }
 
-    SortedRecords(Records<?, R> records, ToLongFunction<R> by) {
+    SortedRecords(Records<?, R> records, ToLongFunction<R> by, Predicate<R> isListed) {
+        this.isListed = isListed;
         this.records = records;
         this.by = by;
     }
@@ -67,7 +70,9 @@ public final class SortedRecords<R> implements RecordFollower<R> {
 
     @Override
     public void enters(int row, R record) {
-        entries.add(new Entry(by.applyAsLong(record), row));
+        if (isListed.test(record)) {
+            entries.add(new Entry(by.applyAsLong(record), row));
+        }
     }
 
     @Override

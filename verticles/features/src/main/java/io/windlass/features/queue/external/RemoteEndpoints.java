@@ -1,7 +1,6 @@
 package io.windlass.features.queue.external;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
 import io.windlass.features.queue.http.ListGroups;
@@ -100,7 +99,8 @@ public final class RemoteEndpoints {
                 runs(
                         GroupEndpoints.ExtendRequest.class,
                         (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
-            case "POST leave" -> runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.logs.count()));
+            case "POST leave" ->
+                runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.request, in.logs.count()));
             case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(in.logs.count()));
             case "DELETE messages" ->
                 runs(PurgeRequest.class, (in, purge) -> Plan.done(Remote.unsupported("", "purging")));
@@ -110,9 +110,13 @@ public final class RemoteEndpoints {
                         (in, seek) -> in.groups().seek(seek.command()));
             case "GET {group}" -> runs(Group.Id.class, (in, id) -> in.groups().show(id));
             case "DELETE {group}" ->
-                runs(Group.Id.class, (in, id) -> GroupPlans.remove(id).begin(in.logs.count()));
+                runs(
+                        Group.Id.class,
+                        (in, id) -> GroupEndpoints.remove(id, in.request).begin(in.logs.count()));
             case "POST redrive" ->
                 runs(LetterEndpoints.RedriveRequest.class, (in, redrive) -> redrive.run(in.logs.count()));
+            case "DELETE dead-letters" ->
+                runs(LetterEndpoints.DeleteRequest.class, (in, delete) -> delete.run(in.request, in.logs.count()));
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");
         };
@@ -156,7 +160,7 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> with(RecordRequest<?> form, Verb<Topics> verb) {
-        return embedded.with(form.fields(), Optional.empty(), verb);
+        return embedded.with(form.fields(), SendRequest.key(form.fields()), verb);
     }
 
     /** A request with the tenant of the mirrors. */

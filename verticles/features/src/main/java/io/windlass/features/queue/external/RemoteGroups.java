@@ -50,12 +50,12 @@ record RemoteGroups(Remote remote, Logs logs) {
     Step<Topics, Answer> seek(SetOffsets all) {
         List<String> topics =
                 all.offsets().stream().map(SetOffsets.Offset::topic).distinct().toList();
-        Step<Topics, Answer> seek = remote.call(
-                kafka -> exported(GroupPlans.commit(resolved(kafka, all), logs.spread()), all.group(), topics));
+        Step<Topics, Answer> seek = remote.call(kafka -> resolved(kafka, all)
+                .then(sound -> exported(GroupPlans.commit(sound, logs.spread()), all.group(), topics)));
         return new RemoteTopics(remote, logs).refresh(topics).then(() -> seek);
     }
 
-    private static SetOffsets resolved(Session kafka, SetOffsets all) {
+    private static Step<Topics, SetOffsets> resolved(Session kafka, SetOffsets all) {
         var ends = Remote.ends(
                 kafka, all.offsets().stream().map(SetOffsets.Offset::lane).toList());
         var starts = kafka.offsets(List.copyOf(ends.keySet()), Broker.EARLIEST);
@@ -63,7 +63,7 @@ record RemoteGroups(Remote remote, Logs logs) {
         for (SetOffsets.Offset one : all.offsets()) {
             offsets.add(one.within(starts.getOrDefault(one.lane(), 0L), ends.getOrDefault(one.lane(), 0L)));
         }
-        return SetOffsets.byOutsider(all.group(), offsets);
+        return GroupPlans.checkEnds(all, ends).map(sound -> SetOffsets.byOutsider(all.group(), offsets));
     }
 
     Step<Topics, Answer> show(Group.Id id) {

@@ -8,7 +8,7 @@ import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.http.ReadPartition;
 import io.windlass.features.queue.http.ReadRequest;
 import io.windlass.features.queue.http.SendRequest;
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -35,6 +35,9 @@ import java.util.Optional;
 /** Sends messages to a Kafka cluster and reads them there. */
 record RemoteMessages(Remote remote, Logs logs) {
     Step<Topics, Answer> send(SendRequest request, long nowNanos) {
+        if (request.idempotencyKey().isPresent()) {
+            return Plan.done(Remote.unsupported("idempotency_key", "deduplication"));
+        }
         for (int i = 0; i < request.messages().size(); i++) {
             NewMessage message = request.messages().get(i);
             if (message.isAlone()) {
@@ -114,15 +117,14 @@ record RemoteMessages(Remote remote, Logs logs) {
                 .then(letters -> remote.call(kafka -> deadLetters(kafka, wanted, letters)));
     }
 
-    private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<DeadLetter>> {
+    private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<Delivery>> {
         @Override
-        public List<DeadLetter> read(Topics rows, Moment now) {
+        public List<Delivery> read(Topics rows, Moment now) {
             return wanted.letters(rows);
         }
     }
 
-    private static Step<Topics, Answer> deadLetters(
-            Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
+    private static Step<Topics, Answer> deadLetters(Session kafka, ReadLetters.Wanted wanted, List<Delivery> letters) {
         String topic = wanted.topic().topic();
         if (kafka.partitions(topic) == 0) {
             return Plan.refuse(QueueRejection.TOPIC_NOT_FOUND);
@@ -134,7 +136,7 @@ record RemoteMessages(Remote remote, Logs logs) {
                 String cursor = Long.toString(letters.get(i - 1).number());
                 return Remote.done(new ReadLetters.Page(page, Optional.of(cursor)));
             }
-            DeadLetter.Id at = letters.get(i).id();
+            Delivery.Id at = letters.get(i).id();
             NamedPartition lane = new NamedPartition(topic, at.partition());
             for (KeyedValue content :
                     kafka.read(lane, at.offset(), at.offset() + 1, 1).messages().values()) {

@@ -9,6 +9,8 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -17,7 +19,7 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
-import io.windlass.kernel.spi.queue.KeyedValue;
+import io.windlass.kernel.spi.queue.RemoteBroker;
 import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,15 +74,28 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     }
 
     private Step<Topics, List<Cursor>> cursors(Assignment assignment, List<NamedPartition> lanes) {
-        return logs.lookUp(lanes, NamedPartition::topic, name -> new FindCursor(assignment.group(), name))
+        return logs.lookUp(
+                        lanes,
+                        NamedPartition::topic,
+                        name -> new FindCursor(
+                                assignment.group(),
+                                name,
+                                Optional.of(assignment.holder())
+                                        .filter(any -> assignment.sharing() == Sharing.PARTITIONS),
+                                assignment.nowNanos()))
                 .map(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
-    private record FindCursor(Group group, NamedPartition name) implements RowLookup<Topics, Optional<Cursor>> {
+    private record FindCursor(
+            Group group,
+            NamedPartition name,
+            @Since(4) Optional<Long> successor,
+            @Since(4) long nowNanos) implements RowLookup<Topics, Optional<Cursor>> {
         @Override
         public Optional<Cursor> read(Topics rows, Moment now) {
             return rows.lane(group.id().tenant(), name)
-                    .map(lane -> rows.readers.progress(group, lane))
+                    .map(lane -> rows.readers.polled(group, lane, Sharing.MESSAGES))
+                    .filter(found -> successor.isEmpty() || !rows.deliveries.isHeld(found, successor.get(), nowNanos))
                     .map(found ->
                             new Cursor(name, found, !rows.readers.progress.contains(found.id()), rows.incarnation()));
         }
@@ -98,7 +113,7 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         // Polls begin with different lanes, so that a busy one does not starve the others.
         Collections.rotate(all, (int) Hashes.mix(nowNanos));
         all.sort(DeliverableRange.BY_DUE_TIME);
-        return all;
+        return DeliverableRange.inOrder(all);
     }
 
     private static void offer(Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
@@ -116,23 +131,24 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
             unread.forEach(lane -> starts.merge(lane, committed.getOrDefault(lane, 0L), Math::max));
         }
         cursors.forEach(cursor -> handout.bind(cursor.incarnation));
-        reaches.forEach(reach -> handout.skip(reach, starts.get(reach.name())));
+        reaches.forEach(reach -> handout.cover(reach, starts.get(reach.name()), List.of()));
         for (DeliverableRange reach : reaches) {
-            if (handout.room() > 0) {
-                offer(kafka, reach, handout);
+            if (handout.room() == 0
+                    || !handout.offer(
+                            reach,
+                            visitor -> visit(
+                                    kafka.read(reach.name(), reach.from(), reach.to(), handout.room()), visitor))) {
+                return;
             }
         }
     }
 
-    /** Offers the messages up to the first gap in the offsets, or skips a gap at the start. */
-    private static void offer(Session kafka, DeliverableRange reach, Handout handout) {
-        var found = kafka.read(reach.name(), reach.from(), reach.to(), handout.room());
-        List<KeyedValue> consecutive = new ArrayList<>();
-        for (long at = reach.from(); found.messages().containsKey(at); at++) {
-            consecutive.add(found.messages().get(at));
+    private static long visit(RemoteBroker.Fetched found, MessageDecoder.Visitor visitor) {
+        for (var one : found.messages().entrySet()) {
+            if (!visitor.take(one.getKey(), one.getValue())) {
+                return one.getKey() + 1;
+            }
         }
-        long gapEnd =
-                found.messages().isEmpty() ? found.next() : found.messages().firstKey();
-        handout.offer(reach, reach.from(), consecutive, gapEnd);
+        return found.next();
     }
 }

@@ -11,7 +11,7 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
 /**
- * Acknowledges messages, unless their topic was deleted and created again.
+ * Acknowledges messages, unless a later poll has taken them.
  *
  * @param how a command without receipts
  */
@@ -27,6 +27,6 @@ public record AcknowledgeBound(Acknowledge how, List<BoundReceipt> receipts) imp
         int tenant = how.group().tenant();
         return Logs.areElsewhere(state, tenant, receipts.stream().map(BoundReceipt::lane))
                 ? Outcome.answered(SharedTable.STALE)
-                : how.with(BoundReceipt.current(receipts, state, tenant)).decide(state, moment);
+                : how.with(BoundReceipt.current(receipts, state, how.group())).decide(state, moment);
     }
 }

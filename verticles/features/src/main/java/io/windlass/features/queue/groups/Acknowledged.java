@@ -1,6 +1,7 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Receipt;
@@ -36,7 +37,14 @@ public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements Qu
             Span one = span.between(offset, offset + 1);
             boolean isDead = !cause.isDone() && span.isLast();
             if (isDead) {
-                state.deadLetters.add(before, List.of(one), cause.reason(), moment);
+                state.deliveries.add(before, List.of(one), cause.reason(), moment);
+            } else if (cause.isDone()) {
+                state.deliveries.close(before.id().at(offset));
+            } else {
+                state.deliveries
+                        .open(before.id().at(offset))
+                        .map(Delivery::waiting)
+                        .ifPresent(state.deliveries.all::put);
             }
             Optional<Span> left = cause.isDone() || isDead
                     ? Optional.empty()

@@ -15,7 +15,7 @@ public record Buried(Bury cause, List<Span> dead) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         Progress before = state.readers.progress.find(cause.id()).orElseThrow();
-        state.deadLetters.add(before, dead, moment);
+        state.deliveries.add(before, dead, moment);
         state.readers.progress.put(before.without(dead));
     }
 

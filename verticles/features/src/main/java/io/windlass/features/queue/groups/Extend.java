@@ -21,7 +21,7 @@ public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNa
             return Outcome.answered(SharedTable.STALE);
         }
         Group found = state.readers.group(group);
-        List<Receipt> valid = BoundReceipt.current(receipts, state, group.tenant()).stream()
+        List<Receipt> valid = BoundReceipt.current(receipts, state, group).stream()
                 .distinct()
                 .filter(one -> one.span(state, found)
                         .filter(span -> span.visibleAtNanos() > moment.timeNanos())

@@ -1,10 +1,12 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
+import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -13,10 +15,13 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Changes of a consumer group that reach the logs of all its topics. */
 public final class GroupPlans {
@@ -131,6 +138,87 @@ public final class GroupPlans {
             Logs logs = new Logs(all.group().tenant(), count, spread);
             return check(logs, all.offsets()).then(checked -> commit(logs, all, checked));
         };
+    }
+
+    /** Like {@link #commit(SetOffsets, SpreadTopics)}, but refuses an offset that would skip future messages. */
+    public static Plan<Topics> reset(SetOffsets all, SpreadTopics spread) {
+        List<SetOffsets.Offset> latest = all.offsets().stream()
+                .map(one -> new SetOffsets.Offset(one.topic(), one.partition(), SetOffsets.LATEST, ""))
+                .toList();
+        return count -> check(new Logs(all.group().tenant(), count, spread), latest)
+                .then(checked -> {
+                    Map<Broker.NamedPartition, Long> ends = new HashMap<>();
+                    checked.stream()
+                            .filter(one -> one.refusal.isEmpty())
+                            .forEach(one -> ends.put(one.offset.lane(), one.offset.offset()));
+                    return checkEnds(all, ends).then(() -> commit(all, spread).begin(count));
+                });
+    }
+
+    /** Refuses the first offset that is beyond the end of its partition. */
+    public static Step<Topics, Answer> checkEnds(SetOffsets all, Map<Broker.NamedPartition, Long> ends) {
+        return Plan.done(all.offsets().stream()
+                .filter(one -> one.offset() > ends.getOrDefault(one.lane(), Long.MAX_VALUE))
+                .findFirst()
+                .<Answer>map(one -> Answer.rejected(QueueRejection.OFFSET_AHEAD, out -> {
+                    document(one).write(out);
+                    out.number("end_offset", ends.get(one.lane()));
+                }))
+                .orElse(Plan.OK));
+    }
+
+    /**
+     * Submits to each log the commands that {@code next} finds there, and then gives {@code answer}. Timers do the same
+     * later, so a failure changes nothing.
+     */
+    public static <C extends QueueCommand> Step<Topics, Answer> windUp(
+            Request request, int logs, RowLookup<Topics, Optional<C>> next, Answer answer) {
+        return Plan.each(
+                        IntStream.range(0, request.writes(ReviseQueue.FORMAT) ? logs : 0)
+                                .boxed()
+                                .toList(),
+                        log -> drain(Route.at(log), next, Optional.empty()))
+                .transform(any -> Plan.done(answer));
+    }
+
+    private static <C extends QueueCommand> Step<Topics, Answer> drain(
+            Route log, RowLookup<Topics, Optional<C>> next, Optional<C> last) {
+        return Plan.read(log, next)
+                .then(found -> found.isEmpty() || found.equals(last)
+                        ? Plan.done(Plan.OK)
+                        : Plan.submit(log, found.get()).then(() -> drain(log, next, found)));
+    }
+
+    /** Finds the nack that gives back the messages of a member. */
+    public record FindHeld(Group.Id group, long holder) implements RowLookup<Topics, Optional<Acknowledge>> {
+        @Override
+        public Optional<Acknowledge> read(Topics rows, Moment now) {
+            List<Receipt> held = rows.readers.progressOf(rows.readers.group(group)).stream()
+                    .flatMap(progress ->
+                            rows.name(progress.id().lane()).stream().flatMap(lane -> receipts(rows, progress, lane)))
+                    .limit(Deliveries.BATCH_MAX)
+                    .toList();
+            return Optional.of(new Acknowledge(group, held, false, 0, "its member has left"))
+                    .filter(any -> !held.isEmpty());
+        }
+
+        private Stream<Receipt> receipts(Topics rows, Progress progress, Broker.NamedPartition lane) {
+            return progress.spans().stream()
+                    .filter(span -> rows.deliveries.holder(progress, span) == holder)
+                    .flatMap(span -> span.offsets()
+                            .mapToObj(
+                                    offset -> new Receipt(lane.topic(), lane.partition(), offset, span.deliveries())));
+        }
+    }
+
+    /** Finds the dead letters of deleted groups, which a new group of the same name must not inherit. */
+    public record FindObsolete() implements RowLookup<Topics, Optional<ForgetLetters>> {
+        @Override
+        public Optional<ForgetLetters> read(Topics rows, Moment now) {
+            return Optional.of(rows.deliveries.obsolete())
+                    .filter(ids -> !ids.isEmpty())
+                    .map(ForgetLetters::new);
+        }
     }
 
     /** The coordinator comes first: it checks the member and its generation. */

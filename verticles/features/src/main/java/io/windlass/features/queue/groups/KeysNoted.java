@@ -8,6 +8,7 @@ import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,18 +24,23 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
             }
             Progress progress = readers.progress(
                     readers.group(cause.group()), state.lane(window.lane()).orElseThrow());
-            List<OpenKeys.Keyed> messages = window.messages();
-            int first = 0;
-            for (int i = 0; i < messages.size(); i++) {
-                long end = messages.get(i).offset() + 1;
-                if (i + 1 == messages.size() || messages.get(i + 1).offset() > end) {
-                    progress = progress.and(Span.of(messages.get(first).offset(), end, false));
-                    first = i + 1;
+            OpenKeys keys = readers.keys(progress);
+            List<OpenKeys.Keyed> opened = window.messages();
+            if (state.deliveries.isRevised()) {
+                progress = progress.disjoint();
+                opened = new ArrayList<>();
+                keys = keys.admit(progress, window.from(), window.to(), window.messages(), opened);
+                for (OpenKeys.Keyed one : window.messages()) {
+                    // A dead letter that comes again after a reset is waiting.
+                    if (one.offset() >= progress.next()) {
+                        state.deliveries.all.removeIfPresent(progress.id().at(one.offset()));
+                    }
                 }
             }
-            progress = progress.given(window.to(), Optional.empty());
-            readers.progress.put(progress);
-            readers.openKeys.put(readers.keys(progress.id()).with(messages, progress));
+            progress = progress.opening(opened, Span.of(0, 0, false))
+                    .given(Math.max(progress.next(), window.to()), Optional.empty());
+            readers.advance(progress);
+            readers.openKeys.put(keys.with(opened, progress, state.deliveries));
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -10,10 +10,10 @@ import java.util.List;
 
 /** Dead letters are forgotten, since their messages are gone. */
 @Message(value = 0x0894, format = 2)
-public record LettersForgotten(ForgetLetters cause, List<DeadLetter.Id> ids) implements QueueEvent {
+public record LettersForgotten(ForgetLetters cause, List<Delivery.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        ids.forEach(state.deadLetters.all::remove);
+        ids.forEach(state.deliveries.all::remove);
     }
 
     @Override

@@ -11,9 +11,10 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
- * Opens new messages for a group that shares by key, without delivering them. With their keys in
+ * Opens new messages, or those of backlogs, for a group that shares by key, without delivering them. With their keys in
  * rows, a poll can pass over those that have to wait.
  *
  * @param isCoordinator whether this log has the members of the group
@@ -41,7 +42,10 @@ public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windo
         return state.lane(window.lane)
                 .filter(lane -> !lane.keeping().isDeleted())
                 .map(lane -> state.readers.progress(state.readers.group(group), lane))
-                .filter(progress -> progress.next() == window.from && progress.room() >= window.messages.size())
+                .filter(progress -> progress.next() == window.from
+                        ? progress.disjoint().room() >= window.messages.size()
+                        : window.to <= progress.next()
+                                && state.readers.keys(progress).drained().equals(OptionalLong.of(window.from)))
                 .isPresent();
     }
 }

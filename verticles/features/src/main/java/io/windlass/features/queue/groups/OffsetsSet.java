@@ -31,7 +31,7 @@ public record OffsetsSet(SetOffsets cause, List<Progress> progress) implements Q
         } else if (group.members().isEmpty()) {
             readers.put(group.with(group.state().empty(moment.timeNanos())));
         }
-        progress.forEach(readers.progress::put);
+        progress.forEach(readers::reset);
         progress.forEach(one -> state.transactions.supersede(one.id()));
     }
 }

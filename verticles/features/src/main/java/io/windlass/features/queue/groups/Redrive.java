@@ -1,6 +1,6 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
@@ -19,12 +19,12 @@ import java.util.Map;
  * @param letters the dead letters found when the request was read
  */
 @Message(value = 0x0813, format = 2)
-public record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters) implements FreeingCommand {
+public record Redrive(Topic.Id topic, String reason, List<Delivery.Id> letters) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Map<Progress.Id, Integer> room = new HashMap<>();
-        List<DeadLetter.Id> back = letters.stream()
-                .filter(state.deadLetters.all::contains)
+        List<Delivery.Id> back = letters.stream()
+                .filter(id -> state.deliveries.dead(id).isPresent())
                 .filter(id -> isTaken(state, id.progress(), room))
                 .toList();
         Redriven event = new Redriven(this, back);
@@ -32,7 +32,7 @@ public record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters
     }
 
     /** Reserves capacity for one open message; returns false if the group is gone or full. */
-    private static boolean isTaken(Topics state, Progress.Id id, Map<Progress.Id, Integer> room) {
+    public static boolean isTaken(Topics state, Progress.Id id, Map<Progress.Id, Integer> room) {
         int left = room.computeIfAbsent(
                 id, one -> state.readers.progress.find(one).map(Progress::room).orElse(0));
         room.put(id, left - 1);

@@ -4,11 +4,13 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -17,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Claims messages that a member has already read, unless another member has claimed them meanwhile.
+ * Claims messages that a member has already read, unless another member has claimed them meanwhile. From
+ * format 4 on it is a part of a {@link Lease}.
  *
  * @param member empty if another log coordinates the group and has confirmed the assignment
  * @param visibleNanos after which time others get them unless they are acknowledged; 0 if they are
@@ -42,7 +45,28 @@ public record Take(Group.Id group, String member, List<Portion> portions, long v
         return isFree ? Outcome.logged(new Taken(this)) : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
     }
 
-    private boolean isAssigned(Topics state, Group found) {
+    /** Stores the lane of a portion and the group, if this log lacks them. */
+    TopicPartition enter(Topics state, Portion portion, Moment moment) {
+        TopicPartition lane = portion.find(state, group).orElseThrow();
+        state.keep(lane);
+        if (member.isEmpty()) {
+            state.readers.retain(group, lane.id(), moment);
+        }
+        return lane;
+    }
+
+    /** The span of a portion after this delivery; empty if that acknowledges it. */
+    Optional<Span> span(Topics state, Progress before, Portion portion, Moment moment) {
+        Span old = portion.isNew()
+                ? Span.of(portion.from(), portion.to(), false)
+                : before.open(portion.from(), portion.deliveries()).orElseThrow();
+        int deliveriesMax = state.deliveriesMax(new Topic.Id(group.tenant(), portion.topic()));
+        return Optional.of(old.between(portion.from(), portion.to())
+                        .delivered(moment.timeNanos() + visibleNanos, deliveriesMax))
+                .filter(one -> visibleNanos > 0);
+    }
+
+    boolean isAssigned(Topics state, Group found) {
         Optional<GroupMember> known = state.readers.member(found, member);
         if (known.filter(one -> Sharing.of(one) != Sharing.PARTITIONS).isPresent()) {
             return true;

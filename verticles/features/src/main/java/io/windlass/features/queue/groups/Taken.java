@@ -3,15 +3,11 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
-import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.topic.Topic;
-import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
-import java.util.Optional;
 
 /** A member claimed messages. */
 @Message(value = 0x0890, format = 2)
@@ -20,22 +16,8 @@ public record Taken(Take cause) implements QueueEvent {
     public void evolve(Topics state, Moment moment) {
         Group group = state.readers.group(cause.group());
         for (Portion portion : cause.portions()) {
-            TopicPartition lane = portion.find(state, cause.group()).orElseThrow();
-            state.keep(lane);
-            if (cause.member().isEmpty()) {
-                state.readers.retain(cause.group(), lane.id(), moment);
-            }
-            Progress before = state.readers.progress(group, lane);
-            Span old = portion.isNew()
-                    ? Span.of(portion.from(), portion.to(), false)
-                    : before.open(portion.from(), portion.deliveries()).orElseThrow();
-            int deliveriesMax = state.deliveriesMax(new Topic.Id(group.id().tenant(), portion.topic()));
-            long visibleAt = moment.timeNanos() + cause.visibleNanos();
-            Optional<Span> span = Optional.of(old.between(portion.from(), portion.to()))
-                    .map(one -> one.delivered(visibleAt, deliveriesMax))
-                    .filter(one -> cause.visibleNanos() > 0);
-            state.readers.progress.put(
-                    portion.isNew() ? before.given(portion.to(), span) : before.again(portion, span));
+            Progress before = state.readers.progress(group, cause.enter(state, portion, moment));
+            state.readers.advance(before.taken(portion, cause.span(state, before, portion, moment)));
         }
     }
 

@@ -11,6 +11,7 @@ import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.OffsetsSet;
 import io.windlass.features.queue.groups.SetOffsets;
 import io.windlass.features.queue.state.BoundReceipt;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
@@ -92,11 +93,13 @@ public final class GroupEndpoints {
 
             @Property(value = "The member id.", example = "m1")
             String member) {
-        public Step<Topics, Answer> run(int logs) {
+        public Step<Topics, Answer> run(Request request, int logs) {
             return Plan.submit(
                             Route.at(new Logs(group.tenant(), logs).of(group.group())),
                             new Leave(group, List.of(member), false))
-                    .map(success -> Answer.done(out -> out.text("member", member)));
+                    .map(success -> Answer.done(out -> out.text("member", member)))
+                    .transform(answer -> GroupPlans.windUp(
+                            request, logs, new GroupPlans.FindHeld(group, Delivery.holderOf(member)), answer));
         }
     }
 
@@ -183,7 +186,7 @@ public final class GroupEndpoints {
                         post(832, "/leave", "Removes a member from a consumer group"),
                         LeaveRequest.class,
                         Result.of(Result.Member.of("member", Shapes.text("m1"))),
-                        (read, request) -> read::run),
+                        (read, request) -> logs -> read.run(request, logs)),
                 Endpoints.runs(
                         RecordEndpoint.get(833, "/v1/groups", READ, "Lists the consumer groups"),
                         ListGroups.class,
@@ -193,7 +196,7 @@ public final class GroupEndpoints {
                                 post(810, "/offsets", "Resets the offsets of a consumer group"),
                                 OffsetsRequest.class,
                                 OffsetsSet.RESULT,
-                                (read, request) -> GroupPlans.commit(read.command(), spread(request)))
+                                (read, request) -> GroupPlans.reset(read.command(), spread(request)))
                         .withBody(OFFSETS_BYTES_MAX),
                 RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag")
                         .reads(
@@ -206,7 +209,14 @@ public final class GroupEndpoints {
                                 816, GROUP, OPERATE, "Deletes a consumer group without members, with its offsets"),
                         Group.Id.class,
                         Result.of(Result.Member.of("group", Shapes.text("shipping"))),
-                        (id, request) -> GroupPlans.remove(id)));
+                        GroupEndpoints::remove));
+    }
+
+    /** Deletes a group with its dead letters. */
+    public static Plan<Topics> remove(Group.Id id, Request request) {
+        return logs -> GroupPlans.remove(id)
+                .begin(logs)
+                .then(answer -> GroupPlans.windUp(request, logs, new GroupPlans.FindObsolete(), answer));
     }
 
     private static SpreadTopics spread(Request request) {

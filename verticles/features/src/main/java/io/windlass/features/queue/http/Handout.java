@@ -1,14 +1,22 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.groups.Lease;
 import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.state.BoundReceipt;
 import io.windlass.features.queue.state.DeliverableRange;
+import io.windlass.features.queue.state.OpenKeys;
 import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
+import io.windlass.features.queue.topics.MessageDecoder;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * The messages of one poll. They are offered first, and kept when their {@link Take} has succeeded.
@@ -23,12 +31,14 @@ public final class Handout {
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
     private final List<Portion> portions = new ArrayList<>();
+    private final List<List<OpenKeys.Keyed>> keys = new ArrayList<>();
+    private final boolean isLeased;
     private int keptBytes;
     private int offeredBytes;
     private int incarnation;
 
-    Handout(PollRequest request) {
-        this(new Left(request, /* isBound= */ true, request.limit(), 0));
+    Handout(PollRequest request, boolean isLeased) {
+        this(new Left(request, /* isBound= */ true, request.limit(), 0, isLeased));
     }
 
     /** Goes on with the room that another handout has left. */
@@ -36,14 +46,24 @@ public final class Handout {
         this.request = left.request;
 
         this.countMax = left.count;
+        this.isLeased = left.isLeased;
         this.keptBytes = left.keptBytes;
     }
 
     /** The room of a handout without an open offer. Only nodes of 0.3.0 read {@code isBound}. */
-    record Left(PollRequest request, boolean isBound, int count, int keptBytes) {}
+    record Left(
+            PollRequest request,
+            boolean isBound,
+            int count,
+            int keptBytes,
+            @Since(4) boolean isLeased) {}
 
     /** The offer of one log. */
-    record Offer(List<Polled.Given> messages, List<Portion> portions, int bytes) {}
+    record Offer(
+            List<Polled.Given> messages,
+            List<Portion> portions,
+            int bytes,
+            @Since(4) List<List<OpenKeys.Keyed>> keys) {}
 
     /** Binds the receipts of further offers to the incarnation of their log. */
     public void bind(int number) {
@@ -51,16 +71,21 @@ public final class Handout {
     }
 
     Left left() {
-        return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes);
+        return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes, isLeased);
     }
 
     Offer offered() {
-        return new Offer(offered, portions, offeredBytes);
+        return new Offer(offered, portions, offeredBytes, keys);
     }
 
     void receive(Offer offer) {
+        if (isLeased && offer.keys.isEmpty()) {
+            // Its node has yet to learn of format 4.
+            return;
+        }
         offered.addAll(offer.messages);
         portions.addAll(offer.portions);
+        keys.addAll(offer.keys);
         offeredBytes += offer.bytes;
     }
 
@@ -78,37 +103,33 @@ public final class Handout {
     }
 
     /**
-     * Offers messages of a reach.
+     * Offers the messages of a reach. In format 3, which has no {@link Lease}, they end at a gap.
      *
-     * @param contents consecutive messages from {@code offset} on
-     * @param gapEnd if there are none, the offsets up to this one have no readable message and
-     *     count as done
-     * @return the offset to continue with, the end of the reach if nothing more is wanted of it
+     * @param reading visits the messages from the start of the reach, and returns the offset to continue at
+     * @return whether the whole reach is offered, and there is room for the next
      */
-    public long offer(DeliverableRange reach, long offset, List<KeyedValue> contents, long gapEnd) {
-        if (contents.isEmpty()) {
-            if (offered.isEmpty()) {
-                skip(reach, gapEnd);
+    public boolean offer(DeliverableRange reach, ToLongFunction<MessageDecoder.Visitor> reading) {
+        List<OpenKeys.Keyed> found = new ArrayList<>();
+        long[] end = {reach.to()};
+        long reached = reading.applyAsLong((offset, content) -> {
+            if (offset >= reach.to() || (!isLeased && offset > reach.from() + found.size())) {
+                end[0] = Math.min(end[0], offset);
+                return false;
             }
-            return reach.to();
-        }
-        long end = Math.min(reach.to(), offset + contents.size());
-        long at = offset;
-        for (; at < end && room() > 0; at++) {
-            add(reach, at, contents.get((int) (at - offset)));
-        }
-        portions.remove(reach.until(offset));
-        portions.add(reach.until(at));
-        return at;
+            found.add(OpenKeys.Keyed.of(offset, content));
+            add(reach, offset, content);
+            return room() > 0 && offset + 1 < reach.to();
+        });
+        long to = isLeased || offered.isEmpty() ? Math.min(end[0], reached) : reach.from() + found.size();
+        cover(reach, to, found);
+        return to == reach.to() && room() > 0;
     }
 
-    /**
-     * Marks the offsets of {@code reach} below {@code end} as done. Called before any message is
-     * offered.
-     */
-    public void skip(DeliverableRange reach, long end) {
+    /** Adds the offsets of {@code reach} below {@code end} to the offer. Those without a message count as done. */
+    public void cover(DeliverableRange reach, long end, List<OpenKeys.Keyed> messages) {
         if (end > reach.from()) {
             portions.add(reach.until(Math.min(reach.to(), end)));
+            keys.add(messages);
         }
     }
 
@@ -124,21 +145,27 @@ public final class Handout {
     }
 
     /** The command that takes the offered messages; empty if there are none. */
-    Optional<Take> take(String member) {
-        long visibleNanos = isGap() ? 0 : request.visibleNanos();
+    Optional<QueueCommand> take(String member, PollSource.Assignment by) {
+        Take take = new Take(request.group(), member, List.copyOf(portions), isGap() ? 0 : request.visibleNanos());
         return portions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Take(request.group(), member, List.copyOf(portions), visibleNanos));
+                : Optional.of(
+                        isLeased ? new Lease(take, List.copyOf(keys), by.sharing(), by.holder(), by.nowNanos()) : take);
     }
 
-    /** Keeps the offered messages, or drops them. */
-    void settle(boolean isTaken) {
-        if (isTaken) {
+    /** Keeps the offered messages if their command was accepted, or drops them. */
+    void settle(Answer answer) {
+        if (answer instanceof Answer.Accepted) {
+            if (isLeased) {
+                long number = AnswerNumbers.of(answer, Lease.RECEIPT);
+                offered.replaceAll(one -> one.numbered(number));
+            }
             kept.addAll(offered);
             keptBytes += offeredBytes;
         }
         offered.clear();
         portions.clear();
+        keys.clear();
         offeredBytes = 0;
     }
 }

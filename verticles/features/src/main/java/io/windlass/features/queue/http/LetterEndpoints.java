@@ -1,8 +1,13 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.groups.DeleteLetters;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.groups.ReviseQueue;
+import io.windlass.features.queue.state.Deliveries;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -13,24 +18,28 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Unpacker;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The HTTP endpoints of dead letters. */
 public final class LetterEndpoints {
     private static final String PATH = "/v1/topics/{topic}/dead-letters";
-
-    /** The maximum number of dead letters redriven per request. */
-    private static final int REDRIVEN_MAX = 1_000;
 
     private LetterEndpoints() {}
 
@@ -47,29 +56,75 @@ public final class LetterEndpoints {
             @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
             Optional<String> group) {
         public Step<Topics, Answer> run(int logs) {
-            return run(0, logs, 0);
+            return new Sweep(topic, new FindLetters(this), ids -> new Redrive(topic, reason, ids), "redriven")
+                    .run(0, logs, 0);
+        }
+    }
+
+    /** A request to delete dead letters. */
+    public record DeleteRequest(
+            Topic.Id topic,
+
+            @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
+            Optional<String> group,
+
+            @Property(value = "Only those of this partition.", example = "0", max = Topic.PARTITIONS_MAX - 1)
+            Optional<Integer> partition,
+
+            @Property(value = "Only those with this offset.", example = "1")
+            Optional<Long> offset)
+            implements Lookup<Topics, Letters> {
+        public Step<Topics, Answer> run(Request request, int logs) {
+            return request.writes(ReviseQueue.FORMAT)
+                    ? new Sweep(topic, this, DeleteLetters::new, "deleted").run(0, logs, 0)
+                    : Plan.refuse(FormatFeature.TOO_NEW);
         }
 
-        /** Redrives in the log that comes {@code shift} places after the topic's home, and in the later ones. */
-        private Step<Topics, Answer> run(int shift, int logs, long done) {
-            if (shift == logs || done >= REDRIVEN_MAX) {
-                return Plan.done(Answer.done(out -> out.number("redriven", done)));
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<Letters> found) {
+            return find(
+                    committed,
+                    topic,
+                    group,
+                    id -> partition.orElse(id.partition()) == id.partition()
+                            && offset.orElse(id.offset()) == id.offset(),
+                    found);
+        }
+    }
+
+    /** Applies a command to the dead letters in the logs of a topic, and adds up the member {@code counted}. */
+    private record Sweep(
+            Topic.Id topic,
+            Lookup<Topics, Letters> letters,
+            Function<List<Delivery.Id>, QueueCommand> command,
+            String counted) {
+        /** Runs in the log that comes {@code shift} places after the topic's home, and in the later ones. */
+        Step<Topics, Answer> run(int shift, int logs, long done) {
+            if (shift == logs || done >= Deliveries.BATCH_MAX) {
+                return Plan.done(Answer.done(out -> out.number(counted, done)));
             }
             Route route = topic.route().shifted(shift);
-            return Plan.read(route, new FindLetters(this))
-                    .then(found -> {
-                        List<DeadLetter.Id> ids =
-                                found.ids.stream().limit(REDRIVEN_MAX - done).toList();
-                        return Plan.submit(route, new Redrive(topic, reason, ids))
-                                .map(answer -> done + AnswerNumbers.of(answer, "redriven"))
-                                .then(sum -> run(found.isSpread ? shift + 1 : logs, logs, sum));
-                    })
+            return Plan.read(route, letters)
+                    .then(found -> Plan.submit(
+                                    route,
+                                    command.apply(found.ids.stream()
+                                            .limit(Deliveries.BATCH_MAX - done)
+                                            .toList()))
+                            .then(answer -> run(
+                                    found.isSpread ? shift + 1 : logs, logs, done + AnswerNumbers.of(answer, counted))))
                     .recover(refusal -> Plan.refuse(done == 0 ? refusal : Unavailable.UNDER_WAY));
         }
     }
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
-        return List.of(list(unpacker), redrive());
+        return List.of(
+                list(unpacker),
+                redrive(),
+                Endpoints.runs(
+                        RecordEndpoint.delete(835, PATH, Endpoint.Scope.OPERATE, "Deletes up to 1,000 dead letters"),
+                        DeleteRequest.class,
+                        Result.of(Result.Member.of("deleted", Shapes.whole(0, 1))),
+                        (read, request) -> logs -> read.run(request, logs)));
     }
 
     private static Endpoint<Topics> list(Unpacker unpacker) {
@@ -92,33 +147,36 @@ public final class LetterEndpoints {
                 (read, request) -> read::run);
     }
 
-    private record Letters(List<DeadLetter.Id> ids, boolean isSpread) {}
+    record Letters(List<Delivery.Id> ids, boolean isSpread) {}
 
     private record FindLetters(RedriveRequest read) implements Lookup<Topics, Letters> {
         @Override
         public Finding<Topics> ask(Topics committed, Moment now, Consumer<Letters> found) {
-            Optional<Topic> topic = committed.topics.find(read.topic);
-            return topic.isPresent()
-                    ? Lookup.done(
-                            found,
-                            new Letters(
-                                    letters(committed, topic.get(), read.group), committed.spreads.has(topic.get())))
-                    : new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
+            // A group without room must not use up the places of the others.
+            Map<Progress.Id, Integer> room = new HashMap<>();
+            return find(
+                    committed, read.topic, read.group, id -> Redrive.isTaken(committed, id.progress(), room), found);
         }
     }
 
-    private static List<DeadLetter.Id> letters(Topics committed, Topic topic, Optional<String> group) {
-        List<DeadLetter.Id> found = new ArrayList<>();
-        List<DeadLetter> page = committed.deadLetters.of(topic, 0, REDRIVEN_MAX);
-        while (!page.isEmpty() && found.size() < REDRIVEN_MAX) {
-            page.stream()
-                    .filter(letter -> group.isEmpty() || group.get().equals(letter.group()))
-                    .limit(REDRIVEN_MAX - found.size())
-                    .map(DeadLetter::id)
-                    .forEach(found::add);
-            long last = page.get(page.size() - 1).number();
-            page = committed.deadLetters.of(topic, last, REDRIVEN_MAX);
+    private static Finding<Topics> find(
+            Topics committed,
+            Topic.Id id,
+            Optional<String> group,
+            Predicate<Delivery.Id> isWanted,
+            Consumer<Letters> found) {
+        Optional<Topic> topic = committed.topics.find(id);
+        if (topic.isEmpty()) {
+            return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
         }
-        return found;
+        List<Delivery.Id> ids = committed
+                .deliveries
+                .of(topic.get(), 0)
+                .filter(letter -> group.isEmpty() || group.get().equals(letter.group()))
+                .map(Delivery::id)
+                .filter(isWanted)
+                .limit(Deliveries.BATCH_MAX)
+                .toList();
+        return Lookup.done(found, new Letters(ids, committed.spreads.has(topic.get())));
     }
 }

@@ -19,7 +19,6 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +30,9 @@ import java.util.function.Consumer;
 
 /** Reads the messages of a poll from the logs. */
 record LogSource(Unpacker unpacker) implements PollSource {
+    /** The batches in memory that a poll looks at in one reach. */
+    private static final int BATCHES_MAX = 4_096;
+
     @Override
     public Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout) {
         return Plan.ask(Route.at(log), new Collect(unpacker, assignment, log, handout.left()).into(handout::receive));
@@ -49,12 +51,12 @@ record LogSource(Unpacker unpacker) implements PollSource {
             if (Logs.areElsewhere(rows, assignment.group().id().tenant(), assignment.lanes().get(log).stream())) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
-            List<DeliverableRange> all = reaches(rows, assignment, log, now, left.count());
+            List<DeliverableRange> all = reaches(rows, assignment, log, now);
             all.removeIf(
                     one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
             // The oldest message comes first, so that a busy lane does not starve the others.
             all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
-            return new LogSource(unpacker).read(rows, all, new Handout(left), found);
+            return new LogSource(unpacker).read(rows, DeliverableRange.inOrder(all), new Handout(left), found);
         }
     }
 
@@ -62,11 +64,8 @@ record LogSource(Unpacker unpacker) implements PollSource {
         return rows.indexes.sequenceNear(rows.lane(reach.lane()).orElseThrow(), reach.from());
     }
 
-    /**
-     * The messages that are new or visible again; of those that wait for their key's turn, up to
-     * {@code limit} a lane.
-     */
-    static List<DeliverableRange> reaches(Topics rows, Assignment assignment, int log, Moment now, int limit) {
+    /** The messages that the member may be given in one log. */
+    static List<DeliverableRange> reaches(Topics rows, Assignment assignment, int log, Moment now) {
         long time = Math.max(assignment.nowNanos(), now.timeNanos());
         List<DeliverableRange> all = new ArrayList<>();
         for (Broker.NamedPartition name : assignment.lanes().get(log)) {
@@ -74,14 +73,14 @@ record LogSource(Unpacker unpacker) implements PollSource {
             if (lane.isPresent()
                     && !rows.transactions.isUnstable(
                             Progress.Id.of(assignment.group().id(), lane.get().id()))) {
-                Progress progress = rows.readers.progress(assignment.group(), lane.get());
-                List<DeliverableRange> some =
-                        new ArrayList<>(DeliverableRange.of(name.topic(), progress, rows.stableEnd(lane.get()), time));
-                if (assignment.sharing() == Sharing.KEYS
-                        && some.removeIf(one -> one.span().isPresent())) {
-                    all.addAll(rows.readers.keys(progress.id()).free(name.topic(), progress, time, limit));
-                }
-                all.addAll(some);
+                Progress progress = rows.readers.polled(assignment.group(), lane.get(), assignment.sharing());
+                all.addAll(rows.readers.deliverable(
+                        name.topic(),
+                        progress,
+                        rows.stableEnd(lane.get()),
+                        assignment.sharing(),
+                        assignment.holder(),
+                        time));
             }
         }
         return all;
@@ -94,10 +93,11 @@ record LogSource(Unpacker unpacker) implements PollSource {
             Topics rows, List<DeliverableRange> reaches, Handout handout, Consumer<Handout.Offer> found) {
         Map<DeliverableRange, LaneIndex> indexes = new LinkedHashMap<>();
         handout.bind(rows.incarnation());
-        long room = handout.room();
+        // Every other offset can be a marker.
+        long room = 2L * handout.room();
         for (int i = 0; i < reaches.size() && room > 0; i++) {
             DeliverableRange reach = reaches.get(i);
-            int count = (int) Math.min(room, reach.to() - reach.from());
+            int count = (int) Math.min(BATCHES_MAX, reach.to() - reach.from());
             indexes.put(reach, rows.indexes.from(rows.lane(reach.lane()).orElseThrow(), reach.from(), count));
             room -= count;
         }
@@ -105,33 +105,14 @@ record LogSource(Unpacker unpacker) implements PollSource {
             return new Finding.Found<>(Logs.DONE);
         }
         return MessageDecoder.trace(unpacker, Handout.BYTES_WANTED, reader -> {
-            indexes.forEach((reach, index) -> offer(reader, reach, index, handout));
-            return later -> Lookup.done(found, handout.offered());
-        });
-    }
-
-    private static void offer(MessageDecoder reader, DeliverableRange reach, LaneIndex index, Handout handout) {
-        if (handout.room() == 0 || reader.isFull()) {
-            return;
-        }
-        long[] next = {reach.from()};
-        index.walk(reader.log(), reach.from(), place -> {
-            long offset = next[0];
-            long wanted = Math.min(handout.room(), reach.to() - offset);
-            List<KeyedValue> contents = new ArrayList<>();
-            long[] gapEnd = {-1};
-            long reached = reader.read(place, offset, (at, content) -> {
-                if (at != offset + contents.size()) {
-                    gapEnd[0] = at;
-                    return false;
+            for (var one : indexes.entrySet()) {
+                if (!handout.offer(
+                        one.getKey(),
+                        visitor -> reader.read(one.getValue(), one.getKey().from(), visitor))) {
+                    break;
                 }
-                return contents.add(content) && contents.size() < wanted;
-            });
-            long end = gapEnd[0] < 0 ? reached : gapEnd[0];
-            if (end > offset) {
-                next[0] = handout.offer(reach, offset, contents, end);
             }
-            return next[0] == end && end < reach.to() && handout.room() > 0 && !reader.isFull();
+            return later -> Lookup.done(found, handout.offered());
         });
     }
 
@@ -154,7 +135,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
             Group group = rows.readers.group(assignment.group().id());
             boolean isRebalanced = !group.members().isEmpty()
                     && !group.state().equals(assignment.group().state());
-            if (isRebalanced || !reaches(rows, assignment, log, now, 1).isEmpty()) {
+            if (isRebalanced || !reaches(rows, assignment, log, now).isEmpty()) {
                 return Lookup.done(hasNews, true);
             }
             List<TopicPartition.Id> lanes = assignment.lanes().get(log).stream()

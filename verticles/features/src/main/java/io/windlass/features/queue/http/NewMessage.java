@@ -11,8 +11,11 @@ import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A message as a client sends it by HTTP. */
 public record NewMessage(
@@ -45,7 +48,22 @@ public record NewMessage(
         @Property(value = "A deduplication id: a message with the same id is stored once.", example = "m-1")
         Optional<String> messageId,
 
-        @Property("The encoding of a binary key and value.") Optional<Encoding> encoding) {
+        @Property("The encoding of a binary key and value.") Optional<Encoding> encoding,
+
+        @Property("Headers that may be binary, repeated or null; they replace those of their names in headers.")
+        Optional<List<ListedHeader>> headerList) {
+    /** Returns a copy that has {@code id} unless it has its own. */
+    NewMessage identified(String id) {
+        return new NewMessage(
+                key,
+                value,
+                headers,
+                partition,
+                deliverAtNanos,
+                messageId.or(() -> Optional.of(id)),
+                encoding,
+                headerList);
+    }
 
     /**
      * Whether the message needs its own batch, because it is deduplicated or delayed individually.
@@ -66,9 +84,10 @@ public record NewMessage(
      */
     Read<KeyedValue> content(String name, long nowNanos) {
         long time = Math.max(nowNanos, deliverAtNanos.orElse(0L)) / BatchLocation.NANOS_PER_MILLI;
-        return bytes(name + "/key", key)
-                .then(keyBytes -> bytes(name + "/value", value)
-                        .then(valueBytes -> Read.good(new KeyedValue(time, keyBytes, valueBytes, keptHeaders()))));
+        return bytes(name + "/key", key, encoding)
+                .then(keyBytes -> bytes(name + "/value", value, encoding)
+                        .then(valueBytes -> keptHeaders(name)
+                                .then(all -> Read.good(new KeyedValue(time, keyBytes, valueBytes, all)))));
     }
 
     /** Its partition. Messages without a key that have the same {@code seed} share one. */
@@ -78,17 +97,26 @@ public record NewMessage(
                 .orElseGet(() -> (int) Long.remainderUnsigned(Hashes.mix(seed), partitions));
     }
 
-    private Read<Optional<ByteBuffer>> bytes(String name, Optional<String> text) {
+    private static Read<Optional<ByteBuffer>> bytes(String name, Optional<String> text, Optional<Encoding> encoding) {
         return text.isEmpty()
                 ? Read.good(Optional.empty())
                 : LongText.bytes(name, text.get(), encoding.isPresent())
                         .then(bytes -> Read.good(Optional.of(ByteBuffer.wrap(bytes))));
     }
 
-    private List<KeyedValue.Header> keptHeaders() {
-        return headers.orElse(Headers.NONE).texts().entrySet().stream()
-                .map(header -> new KeyedValue.Header(
-                        header.getKey(), Optional.of(StandardCharsets.UTF_8.encode(header.getValue()))))
-                .toList();
+    private Read<List<KeyedValue.Header>> keptHeaders(String name) {
+        List<KeyedValue.Header> all = new ArrayList<>();
+        Map<String, String> texts = new TreeMap<>(headers.orElse(Headers.NONE).texts());
+        for (ListedHeader one : headerList.orElse(List.of())) {
+            var read = bytes(name + "/header_list/" + all.size() + "/value", one.value(), one.encoding());
+            if (read instanceof Read.Bad<?> bad) {
+                return new Read.Bad<>(bad.why());
+            }
+            all.add(new KeyedValue.Header(one.name(), ((Read.Good<Optional<ByteBuffer>>) read).value()));
+            texts.remove(one.name());
+        }
+        texts.forEach((header, text) ->
+                all.add(new KeyedValue.Header(header, Optional.of(StandardCharsets.UTF_8.encode(text)))));
+        return Read.good(all);
     }
 }

@@ -4,8 +4,10 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.NoteKeys;
-import io.windlass.features.queue.groups.Take;
+import io.windlass.features.queue.groups.ReviseQueue;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
+import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
@@ -37,7 +39,7 @@ import java.util.stream.IntStream;
  *
  * <ol>
  *   <li>The coordinator tells the member's lanes, after a join or a heartbeat if one is due.
- *   <li>Each log with such lanes offers messages, and a {@link Take} claims them.
+ *   <li>Each log with such lanes offers messages, and a {@code Lease} claims them.
  *   <li>Without messages the poll waits, and the next round begins.
  * </ol>
  */
@@ -91,7 +93,7 @@ public final class Poll {
         this.source = source;
         this.logs = logs;
         this.coordinator = logs.of(request.group().group());
-        this.handout = new Handout(request);
+        this.handout = new Handout(request, client.writes(ReviseQueue.FORMAT));
         this.nowNanos = client.timeNanos();
         this.endNanos = nowNanos + request.waitNanos();
     }
@@ -156,7 +158,10 @@ public final class Poll {
         Collections.rotate(order, (int) Hashes.mix(nowNanos));
         lanes.putIfAbsent(coordinator, List.of());
         hasOffered = false;
-        return collect(new PollSource.Assignment(standing.group, lanes, request.share(), nowNanos), order.iterator());
+        return collect(
+                new PollSource.Assignment(
+                        standing.group, lanes, request.share(), nowNanos, Delivery.holderOf(request.member())),
+                order.iterator());
     }
 
     private List<Broker.NamedPartition> lanes(GroupMember member, Map<String, Integer> sizes) {
@@ -178,7 +183,7 @@ public final class Poll {
                 .recover(Poll::unlessLate)
                 .then(() -> source.collect(assignment, log, handout))
                 .recover(Poll::unlessLate)
-                .then(() -> take(log))
+                .then(() -> take(assignment, log))
                 .recover(Poll::unlessLate)
                 .then(taken -> client.isAbandoned() ? done() : collect(assignment, rest), this::failed);
     }
@@ -195,14 +200,14 @@ public final class Poll {
         });
     }
 
-    private Step<Topics, Answer> take(int log) {
-        Optional<Take> take = handout.take(log == coordinator ? request.member() : "");
+    private Step<Topics, Answer> take(PollSource.Assignment assignment, int log) {
+        Optional<QueueCommand> take = handout.take(log == coordinator ? request.member() : "", assignment);
         if (take.isEmpty() || client.isAbandoned()) {
             return Plan.done(Plan.OK);
         }
         hasOffered = true;
         return Plan.submit(Route.at(log), take.get()).transform(answer -> {
-            handout.settle(answer instanceof Answer.Accepted);
+            handout.settle(answer);
             return Plan.done(answer);
         });
     }

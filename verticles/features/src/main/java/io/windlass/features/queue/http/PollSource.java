@@ -6,6 +6,7 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,12 @@ public interface PollSource {
      * @param group as its coordinator has it
      * @param lanes by log; the coordinator is always among the logs
      */
-    record Assignment(Group group, Map<Integer, List<Broker.NamedPartition>> lanes, Sharing sharing, long nowNanos) {}
+    record Assignment(
+            Group group,
+            Map<Integer, List<Broker.NamedPartition>> lanes,
+            Sharing sharing,
+            long nowNanos,
+            @Since(4) long holder) {}
 
     /** Reads the keys of new messages in one log, if fewer than {@code wanted} messages are free there. */
     Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted);

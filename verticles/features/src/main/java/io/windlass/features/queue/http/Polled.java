@@ -21,7 +21,12 @@ record Polled(
             int delivery,
 
             @Property(value = "Acknowledges it.", example = "orders-0-0-1")
-            String receipt) {}
+            String receipt) {
+        /** Returns a copy whose receipt ends in the number of its poll. */
+        Given numbered(long number) {
+            return new Given(topic, message, delivery, receipt.substring(0, receipt.lastIndexOf('.') + 1) + number);
+        }
+    }
 
     /** A partition of a topic. */
     record Owned(

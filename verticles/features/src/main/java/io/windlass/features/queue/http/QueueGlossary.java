@@ -7,7 +7,9 @@ public final class QueueGlossary {
     public static final Glossary GLOSSARY = Glossary.of("""
                     counted: The number of receipts that were known.
                     crc: The CRC-32C of the value.
-                    encoding: The way in which the value is written, if it is no text.
+                    deleted: The number of dead letters that were deleted.
+            dropped: Why a message with a known id will not be read: other-content or deleted.
+            encoding: The way in which the value is written, if it is no text.
                     end_offset: The offset that the next new message will get.
                     expired: The number of receipts that came too late; their messages come again.
                     group: The name of the consumer group.

@@ -1,10 +1,9 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.base.wire.Hashes;
-import io.windlass.features.queue.batch.Bytes;
 import io.windlass.features.queue.groups.NoteKeys;
 import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.topic.TopicPartition;
@@ -12,7 +11,6 @@ import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +31,7 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
 
     @Override
     public Finding<Topics> ask(Topics rows, Moment now, Consumer<List<NoteKeys.Window>> found) {
-        List<DeliverableRange> all = LogSource.reaches(rows, assignment, log, now, wanted);
+        List<DeliverableRange> all = LogSource.reaches(rows, assignment, log, now);
         if (all.stream()
                         .filter(one -> one.span().isPresent())
                         .mapToLong(one -> one.to() - one.from())
@@ -58,7 +56,8 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
 
     private Fresh fresh(Topics rows, DeliverableRange range) {
         TopicPartition lane = rows.lane(range.lane()).orElseThrow();
-        int room = rows.readers.progress(assignment.group(), lane).room();
+        Progress progress = rows.readers.polled(assignment.group(), lane, assignment.sharing());
+        int room = range.from() < progress.next() ? MESSAGES_MAX : progress.room();
         return new Fresh(range, rows.indexes.from(lane, range.from(), room), room);
     }
 
@@ -70,7 +69,7 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
             int room = Math.min(left, all.get(i).room);
             List<OpenKeys.Keyed> keys = new ArrayList<>();
             MessageDecoder.Visitor note = (offset, message) ->
-                    offset < range.to() && keys.add(new OpenKeys.Keyed(offset, hash(message))) && keys.size() < room;
+                    offset < range.to() && keys.add(OpenKeys.Keyed.of(offset, message)) && keys.size() < room;
             long to = Math.min(range.to(), reader.read(all.get(i).index, range.from(), note));
             if (to > range.from()) {
                 windows.add(new NoteKeys.Window(range.lane(), range.from(), to, keys));
@@ -78,12 +77,5 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
             left -= keys.size();
         }
         return windows;
-    }
-
-    private static long hash(KeyedValue message) {
-        return message.key()
-                .map(key -> Bytes.array(Bytes.of(key).buffer()))
-                .map(key -> Hashes.hash64(key, 0, key.length) | 1)
-                .orElse(OpenKeys.NO_KEY);
     }
 }

@@ -1,6 +1,6 @@
 package io.windlass.features.queue.http;
 
-import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -9,6 +9,7 @@ import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
@@ -63,12 +64,16 @@ public final class ReadLetters implements Plan<Topics> {
 
             @Pages.NumberCursor Optional<String> cursor) {
         /** The letters of the page, and one more if there is a next page. */
-        public List<DeadLetter> letters(Topics committed) {
+        public List<Delivery> letters(Topics committed) {
             long after = cursor.map(Long::parseLong).orElse(0L);
             return committed
                     .topics
                     .find(topic)
-                    .map(found -> committed.deadLetters.of(found, after, limit + 1))
+                    .map(found -> committed
+                            .deliveries
+                            .of(found, after)
+                            .limit(limit + 1L)
+                            .toList())
                     .orElse(List.of());
         }
     }
@@ -91,7 +96,7 @@ public final class ReadLetters implements Plan<Topics> {
 
             @Property(value = "When it became a dead letter.", example = "2026-11-22T09:00:00.000000000Z")
             long diedAtNanos) {
-        public static Told of(DeadLetter letter, KeyedValue content) {
+        public static Told of(Delivery letter, KeyedValue content) {
             return new Told(
                     ReadMessage.of(letter.id().partition(), letter.id().offset(), content),
                     letter.group(),
@@ -152,8 +157,9 @@ public final class ReadLetters implements Plan<Topics> {
             if (committed.spreads.has(topic.get()) != isSpread) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
-            List<DeadLetter> letters = committed.deadLetters.of(topic.get(), after, room + 1);
-            List<Optional<LaneIndex>> indexes = letters.stream()
+            List<Delivery> letters =
+                    committed.deliveries.of(topic.get(), after).limit(room + 1L).toList();
+            List<LaneIndex> indexes = letters.stream()
                     .map(letter -> index(committed, letter.id()))
                     .toList();
             return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
@@ -162,7 +168,7 @@ public final class ReadLetters implements Plan<Topics> {
             });
         }
 
-        private Part read(MessageDecoder reader, List<DeadLetter> letters, List<Optional<LaneIndex>> indexes) {
+        private Part read(MessageDecoder reader, List<Delivery> letters, List<LaneIndex> indexes) {
             List<Told> messages = new ArrayList<>();
             for (int i = 0; i < letters.size(); i++) {
                 if (i == room || !add(reader, letters.get(i), indexes.get(i), messages)) {
@@ -175,17 +181,12 @@ public final class ReadLetters implements Plan<Topics> {
         }
     }
 
-    /** The index at a dead letter; empty if its message has expired. */
-    private static Optional<LaneIndex> index(Topics committed, DeadLetter.Id id) {
-        return committed
-                .lane(id.progress().lane())
-                .filter(lane -> lane.start() <= id.offset())
-                .map(lane -> committed.indexes.from(lane, id.offset(), 1));
+    private static LaneIndex index(Topics committed, Delivery.Id id) {
+        return committed.indexes.from(committed.lane(id.progress().lane()).orElseThrow(), id.offset(), 1);
     }
 
     /** Adds the message of a dead letter; false if the reader has no room for it. */
-    private static boolean add(
-            MessageDecoder reader, DeadLetter letter, Optional<LaneIndex> index, List<Told> messages) {
+    private static boolean add(MessageDecoder reader, Delivery letter, LaneIndex index, List<Told> messages) {
         long offset = letter.id().offset();
         MessageDecoder.Visitor one = (at, content) -> {
             if (at == offset) {
@@ -193,6 +194,6 @@ public final class ReadLetters implements Plan<Topics> {
             }
             return false;
         };
-        return index.isEmpty() || reader.read(index.get(), offset, one) > offset;
+        return reader.read(index, offset, one) > offset;
     }
 }

@@ -5,10 +5,12 @@ import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,7 +41,14 @@ public record ReadMessage(
         long crc,
 
         @Property(value = "The encoding of a binary key and value.", omitted = true)
-        Optional<Encoding> encoding)
+        Optional<Encoding> encoding,
+
+        @Since(4)
+        @Property(
+                value = "All headers in their order, if one is binary, repeated or null.",
+                max = 10_000,
+                omitted = true)
+        Optional<List<ListedHeader>> headerList)
         implements RecordDocument {
     private static final long CRC_BITS = 0xFFFF_FFFFL;
 
@@ -49,16 +58,22 @@ public record ReadMessage(
         Optional<String> key = content.key().flatMap(ReadMessage::text);
         boolean isText = text.isPresent() == content.value().isPresent()
                 && key.isPresent() == content.key().isPresent();
+        Headers headers = headers(content);
+        List<ListedHeader> listed =
+                content.headers().stream().map(ListedHeader::of).toList();
+        boolean isMap =
+                listed.size() == headers.texts().size() && listed.stream().allMatch(ListedHeader::isText);
         return new ReadMessage(
                 partition,
                 offset,
                 BatchLocation.nanos(content.timeMillis()),
                 isText ? key : content.key().map(ReadMessage::base64),
                 isText ? text : content.value().map(ReadMessage::base64),
-                headers(content),
+                headers,
                 value.length,
                 Hashes.crc32c(value, 0, value.length) & CRC_BITS,
-                isText ? Optional.empty() : Optional.of(Encoding.BASE64));
+                isText ? Optional.empty() : Optional.of(Encoding.BASE64),
+                isMap ? Optional.empty() : Optional.of(listed));
     }
 
     private static Headers headers(KeyedValue content) {
@@ -70,11 +85,11 @@ public record ReadMessage(
         return new Headers(texts);
     }
 
-    private static Optional<String> text(ByteBuffer bytes) {
+    static Optional<String> text(ByteBuffer bytes) {
         return FieldTypes.utf8(bytes(bytes));
     }
 
-    private static String base64(ByteBuffer bytes) {
+    static String base64(ByteBuffer bytes) {
         return Base64.getEncoder().encodeToString(bytes(bytes));
     }
 

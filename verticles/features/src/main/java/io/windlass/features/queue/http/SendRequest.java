@@ -2,6 +2,7 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
+import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
@@ -11,6 +12,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /** Messages that a client sends by HTTP. */
 public record SendRequest(
@@ -32,15 +35,41 @@ public record SendRequest(
         Acks acks,
 
         @Property(value = "The messages.", min = 1, max = 1_000)
-        List<NewMessage> messages) {
+        List<NewMessage> messages,
+
+        @Property(
+                value = "Deduplicates the request: with its place, it is the id of each message without one.",
+                example = "click-1")
+        Optional<String> idempotencyKey) {
+    /** The field that the header {@code Idempotency-Key} supplies, if these are the fields of a send. */
+    @SuppressWarnings("unchecked")
+    public static Optional<Field<String>> key(List<Field<?>> fields) {
+        return fields.stream()
+                .filter(field -> field.name().equals("idempotency_key"))
+                .map(field -> (Field<String>) field)
+                .findFirst();
+    }
+
+    /** No id of a client has a line break. */
+    private SendRequest identified() {
+        return idempotencyKey
+                .map(key -> new SendRequest(
+                        topic,
+                        acks,
+                        IntStream.range(0, messages.size())
+                                .mapToObj(i -> messages.get(i).identified(key + "\n" + i))
+                                .toList(),
+                        idempotencyKey))
+                .orElse(this);
+    }
 
     /** Looks up the partition count, which is needed to place keys, and then sends. */
     static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request) {
-        SendRequest read = form.read(request);
+        SendRequest read = form.read(request).identified();
 
         return read.contents(request.timeNanos())
-                .then(contents -> Read.good(logs ->
-                        FindTopic.required(read.topic).then(found -> read.send(found, contents, request.timeNanos()))));
+                .then(contents -> Read.good(
+                        logs -> FindTopic.required(read.topic).then(found -> read.send(found, contents, request))));
     }
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
@@ -58,11 +87,12 @@ public record SendRequest(
         return Read.good(contents);
     }
 
-    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
+    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, Request request) {
+        long nowNanos = request.timeNanos();
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
             // A plan of its own, so that the reply has only the positions of its logs.
-            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
+            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos, request.writes(ReviseQueue.FORMAT));
             return Plan.submit(new Verb.Intent<>(
                     topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan)));
         }

@@ -87,7 +87,11 @@ public final class ShowGroup {
             for (Broker.NamedPartition name : lanes) {
                 rows.lane(id.tenant(), name)
                         .ifPresent(lane -> all.add(new Offsets(
-                                name, rows.readers.progress(group, lane).done(), lane.end())));
+                                name,
+                                rows.readers
+                                        .shown(rows.readers.progress(group, lane))
+                                        .done(),
+                                lane.end())));
             }
             return all;
         }

@@ -2,12 +2,16 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.outbox.AtomicSend;
+import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +27,12 @@ import java.util.stream.IntStream;
  * <p>A log knows only its own message ids. A message whose id any log knows goes there, and one
  * without a key goes where its id leads, so a retry meets the first attempt.
  */
-record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions, long nowNanos)
+record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions, long nowNanos, boolean isRevised)
         implements Plan<Topics> {
+    private static final Unavailable BEHIND = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND,
+            "earlier messages of the topic are still on their way: send the same request again");
+
     @Override
     public Step<Topics, Answer> begin(int logs) {
         if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions)) {
@@ -54,11 +62,41 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         }
         List<Map.Entry<Integer, Send>> sends = new ArrayList<>();
         byLog.forEach((log, parts) -> sends.add(Map.entry(log, new Send(request.topic(), parts))));
-        return new AtomicSend(logs, partitions, sends, results -> {
-                    List<Document> all = Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
-                    return Answer.done(out -> out.list("results", all));
-                })
-                .begin();
+        AtomicSend atomic = new AtomicSend(logs, partitions, sends, results -> {
+            List<Document> all = Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
+            return Answer.done(out -> out.list("results", all));
+        });
+        if (!isRevised) {
+            return atomic.begin();
+        }
+        known.forEach(ids -> byId.keySet().removeAll(ids.keySet()));
+        return awaitEarlier(logs, List.copyOf(byLog.keySet()))
+                .then(() -> claim(byId))
+                .then(atomic::begin);
+    }
+
+    /** Waits for the parcels that failed requests have left for these logs, if the messages have an order to keep. */
+    private Step<Topics, Answer> awaitEarlier(int logs, List<Integer> targets) {
+        if (request.messages().stream()
+                .allMatch(one -> one.key().isEmpty() && one.partition().isEmpty())) {
+            return Plan.done(Plan.OK);
+        }
+        return Plan.readAll(logs, new OutboxTimers.HasLate(request.topic(), targets, nowNanos))
+                .then(late -> late.contains(true)
+                        ? Plan.retry(() -> awaitEarlier(logs, targets), BEHIND)
+                        : Plan.done(Plan.OK));
+    }
+
+    private Step<Topics, Answer> claim(Map<Id128, Integer> fresh) {
+        List<ClaimMessageIds.Claim> claims = request.messages().stream()
+                .flatMap(one -> one.id().stream())
+                .distinct()
+                .filter(fresh::containsKey)
+                .map(id -> new ClaimMessageIds.Claim(id, fresh.get(id)))
+                .toList();
+        return claims.isEmpty()
+                ? Plan.done(Plan.OK)
+                : Plan.submit(request.topic().route(), new ClaimMessageIds(request.topic(), claims));
     }
 
     private int partitionOf(int index, Map<Id128, Integer> byId) {

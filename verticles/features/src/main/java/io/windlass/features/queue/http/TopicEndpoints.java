@@ -93,11 +93,12 @@ public final class TopicEndpoints {
     }
 
     private static Endpoint<Topics> send() {
-        return RecordEndpoint.post(805, TOPIC + "/messages", WRITE, "Sends messages")
+        Endpoint<Topics> send = RecordEndpoint.post(805, TOPIC + "/messages", WRITE, "Sends messages")
                 .<Topics, SendRequest>serves(
                         SendRequest.class,
                         form -> new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
                 .withBody(BODY_BYTES_MAX);
+        return send.with(send.fields(), SendRequest.key(send.fields()), send.verb());
     }
 
     private static Endpoint<Topics> read(Unpacker unpacker) {

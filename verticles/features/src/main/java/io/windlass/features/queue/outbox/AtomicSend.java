@@ -99,9 +99,12 @@ public final class AtomicSend {
                                 next.topicNumber(),
                                 next.send()))
                 .transform(answer -> {
-                    if (answer instanceof Answer.Accepted) {
-                        delivered.add(new SendOutbox.Serial(next.log(), number));
+                    SendOutbox.Serial serial = new SendOutbox.Serial(next.log(), number);
+                    if (!(answer instanceof Answer.Accepted)) {
+                        return submit(source, new OutboxCommand.RetryParcels(serial))
+                                .transform(any -> deliver(staged, rest));
                     }
+                    delivered.add(serial);
                     List<Document> some = results(answer);
                     if (!some.isEmpty()) {
                         results.put(next.log(), some);

@@ -3,12 +3,15 @@ package io.windlass.features.queue.outbox;
 import io.windlass.base.wire.Source;
 import io.windlass.features.queue.state.SendOutbox;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,6 +28,24 @@ public final class OutboxTimers {
             MessageTypes.<Send>of(Send.class).get(0);
 
     private OutboxTimers() {}
+
+    /**
+     * Asks whether a log has parcels of a topic for {@code targets} that their requests have not delivered promptly.
+     */
+    public record HasLate(Topic.Id topic, List<Integer> targets, long nowNanos) implements RowLookup<Topics, Boolean> {
+        private static final long PROMPT_NANOS = 500_000_000;
+
+        @Override
+        public Boolean read(Topics rows, Moment now) {
+            return targets.stream()
+                    .map(rows.outbox::to)
+                    .flatMap(to -> rows.outbox
+                            .between(to.log(), to.confirmed(), to.last())
+                            .takeWhile(parcel -> parcel.serial().number() <= to.overdue()
+                                    || parcel.timeNanos() + PROMPT_NANOS < nowNanos))
+                    .anyMatch(parcel -> parcel.topic().equals(topic));
+        }
+    }
 
     /** The commands whose time has come. */
     public static List<Command<Topics>> due(Topics rows, Deadlines deadlines) {

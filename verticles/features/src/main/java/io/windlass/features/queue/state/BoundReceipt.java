@@ -1,5 +1,7 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
@@ -8,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A receipt for one incarnation of its topic: {@code orders-2-17-1.5}. A topic that is created
- * again has the same offsets once more, and another number.
+ * A receipt with the number of its poll: {@code orders-2-17-1.5}. Offsets and delivery counts come again after a
+ * redrive, a reset or the deletion of a topic or group, but with another number.
  *
- * @param topic the number of the topic in the log of the partition, XOR {@link Topics#incarnation}; or
+ * @param topic {@link Delivery#receipt}, or in format 3 the number of the topic, XOR {@link Topics#incarnation}; or
  *     {@link #ANY}
  */
 public record BoundReceipt(Receipt receipt, int topic) {
@@ -35,13 +37,19 @@ public record BoundReceipt(Receipt receipt, int topic) {
         return receipt.lane();
     }
 
-    /** The receipts that are for the topics which have their names now. */
-    public static List<Receipt> current(List<BoundReceipt> all, Topics state, int tenant) {
+    /** The receipts that are from the last poll that took their messages. */
+    public static List<Receipt> current(List<BoundReceipt> all, Topics state, Group.Id group) {
+        Id128 code = group.code();
         return all.stream()
                 .filter(one -> one.topic == ANY
                         || state.topics
-                                .find(new Topic.Id(tenant, one.receipt.topic()))
-                                .filter(found -> (found.number() ^ state.incarnation()) == one.topic)
+                                .find(new Topic.Id(group.tenant(), one.receipt.topic()))
+                                .map(found -> state.deliveries
+                                        .open(new Delivery.Id(
+                                                code, found.number(), one.receipt.partition(), one.receipt.offset()))
+                                        .map(Delivery::receipt)
+                                        .orElse(found.number()))
+                                .filter(number -> (number ^ state.incarnation()) == one.topic)
                                 .isPresent())
                 .map(BoundReceipt::receipt)
                 .toList();

@@ -5,6 +5,7 @@ import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.membership.Protocols;
+import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.membership.StickyAssignor;
 import io.windlass.features.queue.state.membership.TopicSizes;
 import io.windlass.features.queue.state.topic.Topic;
@@ -18,11 +19,14 @@ import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The consumer groups, their members and their progress. */
@@ -107,14 +111,83 @@ public final class ConsumerGroups {
                 .with(state.with(state.type(), renamed.apply(state.leader()))));
     }
 
-    public OpenKeys keys(Progress.Id id) {
-        return openKeys.find(id).orElseGet(() -> new OpenKeys(id, List.of()));
+    /** The keys of the open messages of a progress, and its backlogs. */
+    public OpenKeys keys(Progress of) {
+        return keptKeys(of).with(List.of(), of, topics.deliveries);
+    }
+
+    private OpenKeys keptKeys(Progress of) {
+        return openKeys.find(of.id())
+                .map(keys -> keys.within(
+                        topics.lane(of.id().lane()).map(TopicPartition::start).orElse(0L), of.next()))
+                .orElseGet(() -> new OpenKeys(of.id(), List.of(), List.of()));
     }
 
     /** Removes a progress, which must exist. */
     public void forget(Progress.Id id) {
+        closeOthers(id, LongStream.empty());
         progress.remove(id);
         openKeys.removeIfPresent(id);
+    }
+
+    /** Stores a progress, and removes the rows of the messages that it no longer has open. */
+    public void advance(Progress changed) {
+        Progress after = topics.deliveries.isRevised() ? changed.disjoint() : changed;
+        closeOthers(after.id(), after.offsets());
+        progress.put(after);
+    }
+
+    /** Stores a progress whose offset was set. */
+    public void reset(Progress changed) {
+        if (topics.deliveries.isRevised()) {
+            openKeys.removeIfPresent(changed.id());
+        }
+        advance(changed);
+    }
+
+    private void closeOthers(Progress.Id id, LongStream ascending) {
+        long[] open = ascending.toArray();
+        progress.find(id)
+                .ifPresent(before -> before.offsets()
+                        .filter(offset -> Arrays.binarySearch(open, offset) < 0)
+                        .mapToObj(id::at)
+                        .forEach(topics.deliveries::close));
+    }
+
+    /** Returns a copy whose committed offset is not beyond any backlog. */
+    public Progress shown(Progress of) {
+        return of.committedUpTo(keptKeys(of).backlogs().stream()
+                .mapToLong(OpenKeys.Keyed::offset)
+                .min()
+                .orElse(Long.MAX_VALUE));
+    }
+
+    /** The progress from which a poll goes on. A group that no longer shares by key goes back to its backlogs. */
+    public Progress polled(Group group, TopicPartition lane, Sharing share) {
+        Progress found = progress(group, lane);
+        boolean goesOn = share == Sharing.KEYS || keptKeys(found).backlogs().isEmpty();
+        return (goesOn ? found : found.from(shown(found).committed(), found.note())).disjoint();
+    }
+
+    /**
+     * The messages below {@code end} that a member may be given of one lane. By key, a range without a span has to be
+     * opened first.
+     */
+    public List<DeliverableRange> deliverable(
+            String topic, Progress of, long end, Sharing share, long holder, long nowNanos) {
+        if (share == Sharing.PARTITIONS && topics.deliveries.isHeld(of, holder, nowNanos)) {
+            return List.of();
+        }
+        List<DeliverableRange> all = DeliverableRange.of(topic, of, end, nowNanos);
+        if (share == Sharing.KEYS) {
+            OpenKeys keys = keys(of);
+            OptionalLong drained = keys.drained();
+            all.removeIf(one -> one.span().isPresent() || drained.isPresent());
+            drained.ifPresent(
+                    from -> all.add(new DeliverableRange(topic, of.id().lane(), from, of.next(), Optional.empty())));
+            all.addAll(keys.free(topic, of, nowNanos));
+        }
+        return all;
     }
 
     /** Adds or updates {@code member} and starts a rebalance. */
@@ -129,9 +202,7 @@ public final class ConsumerGroups {
         rebalance(group.withMembers(ids), "member " + member.id().member() + why, moment);
     }
 
-    /**
-     * Removes members. Their unacknowledged messages are redelivered after the visibility timeout.
-     */
+    /** Removes members, and starts a rebalance. */
     public void leave(Group group, List<String> gone, String why, Moment moment) {
         List<String> left = new ArrayList<>(group.members());
         for (String id : gone) {
@@ -236,7 +307,7 @@ public final class ConsumerGroups {
     public ReaderGroups.Committed committed(Group.Id id, Broker.NamedPartition lane) {
         return topics.lane(id.tenant(), lane)
                 .flatMap(found -> progress.find(Progress.Id.of(id, found.id())))
-                .map(found -> new ReaderGroups.Committed(lane, found.committed(), found.note()))
+                .map(found -> new ReaderGroups.Committed(lane, shown(found).committed(), found.note()))
                 .orElseGet(() -> new ReaderGroups.Committed(lane, -1, ""));
     }
 

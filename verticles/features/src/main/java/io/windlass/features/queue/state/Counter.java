@@ -42,6 +42,12 @@ public record Counter(int kind, long value) {
     /** The time at which that began, in nanoseconds since 1970. */
     static final int RESTORED_AT = 12;
 
+    /** The polls that have taken messages; 0 until the log has the rules of format 4. */
+    static final int RECEIPTS = 13;
+
+    /** The latest {@code deliver_at} of the delayed messages that were appended. */
+    static final int DELIVERED_UNTIL = 15;
+
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

@@ -4,7 +4,9 @@ import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,6 +32,24 @@ public record DeliverableRange(String topic, TopicPartition.Id lane, long from, 
             all.add(new DeliverableRange(topic, lane, progress.next(), end, Optional.empty()));
         }
         return all;
+    }
+
+    /** The ranges lane by lane, as the lanes first appear, and within each in the order of offsets. */
+    public static List<DeliverableRange> inOrder(List<DeliverableRange> all) {
+        Map<TopicPartition.Id, Integer> ranks = new HashMap<>();
+        all.forEach(one -> ranks.putIfAbsent(one.lane, ranks.size()));
+        return all.stream()
+                .sorted(Comparator.comparing((DeliverableRange one) -> ranks.get(one.lane))
+                        .thenComparingLong(DeliverableRange::from))
+                .toList();
+    }
+
+    /** Whether a portion is a part of this range. */
+    public boolean has(Portion portion) {
+        return portion.isNew() == span.isEmpty()
+                && portion.deliveries() == deliveries()
+                && portion.to() <= to
+                && (portion.isNew() ? portion.from() == from : portion.from() >= from);
     }
 
     public int deliveries() {

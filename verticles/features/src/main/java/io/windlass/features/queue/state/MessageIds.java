@@ -75,10 +75,11 @@ public final class MessageIds {
     }
 
     /** Adds an id; false if the topic has no window. */
-    public boolean add(Topic topic, Id128 id, int partition, long offset, Moment moment) {
+    public boolean add(Topic topic, Id128 id, int partition, long offset, int content, Moment moment) {
         Optional<IdWindow> found = window(topic);
         found.ifPresent(window -> {
-            used.add(new UsedId(window.scope(0), id, moment.sequence(), moment.timeNanos(), partition, offset));
+            used.add(
+                    new UsedId(window.scope(0), id, moment.sequence(), moment.timeNanos(), partition, offset, content));
             if (window.turnsLeft() < IdWindow.LIVE) {
                 windows.put(IdWindow.of(topic, window.generation(), window.turnedAtNanos(), IdWindow.LIVE));
             }

@@ -1,8 +1,12 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.queue.batch.Bytes;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
+import io.windlass.kernel.spi.queue.KeyedValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,25 +14,102 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * The hashed keys of the open messages of a {@link Progress}, for a group that shares by {@link
  * Sharing#KEYS}.
+ *
+ * @param backlogs the busy keys. Their messages from that offset on are not open but wait in the log, so that they take
+ *     neither memory nor the room of other keys
  */
 public record OpenKeys(
         Progress.Id id,
-        @Property(value = "The keys.", max = 2_000) List<Keyed> keys) {
+        @Property(value = "The keys.", max = 2_000) List<Keyed> keys,
+
+        @Since(4) @Property(value = "The backlogs.", max = 2_000)
+        List<Keyed> backlogs) {
     static final RecordTable<Progress.Id, OpenKeys> ROWS = Topic.table(
             "open-keys", Progress.Id.class, OpenKeys.class, row -> row.id().topic());
 
     /** The hash of a message without a key, which waits for no other. */
     public static final long NO_KEY = 0;
 
+    /** This much of a partition's room is for the first messages of keys. */
+    private static final int RESERVED = 500;
+
+    /** A key gets one part in so many of the other room. */
+    private static final int SHARES = 8;
+
     /** A message with the hash of its key. Keys with the same hash merely wait for each other. */
-    public record Keyed(long offset, long hash) {}
+    public record Keyed(long offset, long hash) {
+        public static Keyed of(long offset, KeyedValue message) {
+            return new Keyed(
+                    offset,
+                    message.key()
+                            .map(key -> Bytes.array(Bytes.of(key).buffer()))
+                            .map(key -> Hashes.hash64(key, 0, key.length) | 1)
+                            .orElse(NO_KEY));
+        }
+    }
+
+    /** Returns a copy whose backlogs lie within the offsets {@code [start, next)}. */
+    OpenKeys within(long start, long next) {
+        return new OpenKeys(
+                id,
+                keys,
+                backlogs.stream()
+                        .map(one -> new Keyed(Math.max(start, one.offset), one.hash))
+                        .filter(one -> one.offset < next)
+                        .toList());
+    }
+
+    /** The start of the oldest backlog whose key has no open message left. */
+    public OptionalLong drained() {
+        Set<Long> open = new HashSet<>(byOffset().values());
+        return backlogs.stream()
+                .filter(one -> !open.contains(one.hash))
+                .mapToLong(Keyed::offset)
+                .min();
+    }
+
+    /**
+     * Sorts all messages of the offsets {@code [from, to)}, which are new or are read again for the backlogs.
+     *
+     * @param opened gets those that become open
+     * @return a copy with the backlogs that remain
+     */
+    public OpenKeys admit(Progress progress, long from, long to, List<Keyed> messages, List<Keyed> opened) {
+        Map<Long, Integer> counts = new HashMap<>();
+        keys.forEach(one -> counts.merge(one.hash, 1, Integer::sum));
+        Map<Long, Long> waiting = new TreeMap<>();
+        Map<Long, Long> resumed = new TreeMap<>();
+        backlogs.forEach(one -> (one.offset >= from && one.offset < to ? resumed : waiting).put(one.hash, one.offset));
+        int spare = progress.room() - RESERVED;
+        for (Keyed one : messages) {
+            if (waiting.containsKey(one.hash) || one.offset < resumed.getOrDefault(one.hash, progress.next())) {
+                continue;
+            }
+            int count = counts.merge(one.hash, 1, Integer::sum);
+            if (one.hash == NO_KEY || count == 1 || count * SHARES < spare - opened.size()) {
+                opened.add(one);
+            } else {
+                waiting.put(one.hash, one.offset);
+            }
+        }
+        if (to < progress.next()) {
+            resumed.keySet().forEach(hash -> waiting.putIfAbsent(hash, to));
+        }
+        return new OpenKeys(
+                id,
+                keys,
+                waiting.entrySet().stream()
+                        .map(one -> new Keyed(one.getValue(), one.getKey()))
+                        .toList());
+    }
 
     private Map<Long, Long> byOffset() {
         Map<Long, Long> hashes = new HashMap<>();
@@ -41,36 +122,35 @@ public record OpenKeys(
     }
 
     /** Returns a copy with {@code more}, and without the messages that are done. */
-    public OpenKeys with(List<Keyed> more, Progress progress) {
+    public OpenKeys with(List<Keyed> more, Progress progress, Deliveries rows) {
         Map<Long, Long> hashes = byOffset();
         more.forEach(one -> hashes.put(one.offset, one.hash));
         return new OpenKeys(
                 id,
                 inOrder(progress)
-                        .flatMapToLong(span -> LongStream.range(span.from(), span.to()))
+                        .flatMapToLong(Span::offsets)
                         .distinct()
-                        .mapToObj(offset -> new Keyed(offset, hashes.getOrDefault(offset, NO_KEY)))
+                        .mapToObj(offset ->
+                                new Keyed(offset, hashes.computeIfAbsent(offset, at -> rows.key(id.at(at)))))
                         .filter(one -> one.hash != NO_KEY)
-                        .toList());
+                        .toList(),
+                backlogs);
     }
 
-    /**
-     * Up to {@code limit} open messages that are visible, and the oldest of a key that no member
-     * works on.
-     */
-    public List<DeliverableRange> free(String topic, Progress progress, long nowNanos, int limit) {
+    /** The open messages that are visible, and the oldest of a key that no member works on. */
+    public List<DeliverableRange> free(String topic, Progress progress, long nowNanos) {
         Map<Long, Long> hashes = byOffset();
         Set<Long> taken = new HashSet<>();
         progress.spans().stream()
                 .filter(span -> !span.isVisible(nowNanos))
-                .flatMapToLong(span -> LongStream.range(span.from(), span.to()))
+                .flatMapToLong(Span::offsets)
                 .forEach(offset -> taken.add(hashes.getOrDefault(offset, NO_KEY)));
         List<DeliverableRange> free = new ArrayList<>();
-        int count = 0;
+
         for (Span span :
                 inOrder(progress).filter(one -> one.isVisible(nowNanos)).toList()) {
             long from = -1;
-            for (long offset = span.from(); offset < span.to() && count < limit; offset++) {
+            for (long offset = span.from(); offset < span.to(); offset++) {
                 long hash = hashes.getOrDefault(offset, NO_KEY);
                 if (hash != NO_KEY && !taken.add(hash)) {
                     from = -1;
@@ -82,7 +162,6 @@ public record OpenKeys(
                     free.remove(free.size() - 1);
                 }
                 free.add(new DeliverableRange(topic, id.lane(), from, offset + 1, Optional.of(span)));
-                count++;
             }
         }
         return free;

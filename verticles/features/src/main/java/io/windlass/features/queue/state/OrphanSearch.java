@@ -55,7 +55,7 @@ public final class OrphanSearch {
                 slice(topics.sentIds, SentId::id, row -> row.id().topic()),
                 slice(topics.delayed, Delayed::id, row -> row.lane().topic()),
                 slice(topics.producers, Producer::id, row -> row.id().topic()),
-                slice(topics.deadLetters.all, DeadLetter::id, row -> row.id().topic()),
+                slice(topics.deliveries.all, Delivery::id, row -> row.id().topic()),
                 slice(topics.readers.progress, Progress::id, row -> row.id().topic()));
         boolean exist = found.exist(topics);
         hasFound |= exist;

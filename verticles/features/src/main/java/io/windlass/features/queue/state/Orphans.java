@@ -9,14 +9,14 @@ public record Orphans(
         List<SentId.Id> sentIds,
         List<Delayed.Id> delayed,
         List<Producer.Id> producers,
-        List<DeadLetter.Id> letters,
+        List<Delivery.Id> letters,
         List<Progress.Id> progress) {
     /** Whether any of the rows still exists. */
     public boolean exist(Topics state) {
         return sentIds.stream().anyMatch(state.sentIds::contains)
                 || delayed.stream().anyMatch(state.delayed::contains)
                 || producers.stream().anyMatch(state.producers::contains)
-                || letters.stream().anyMatch(state.deadLetters.all::contains)
+                || letters.stream().anyMatch(state.deliveries.all::contains)
                 || progress.stream().anyMatch(state.readers.progress::contains);
     }
 
@@ -25,7 +25,7 @@ public record Orphans(
         sentIds.forEach(state.sentIds::removeIfPresent);
         delayed.forEach(state.delayed::removeIfPresent);
         producers.forEach(state.producers::removeIfPresent);
-        letters.forEach(state.deadLetters.all::removeIfPresent);
+        letters.forEach(state.deliveries.all::removeIfPresent);
         progress.forEach(state.readers.progress::removeIfPresent);
         progress.forEach(state.readers.openKeys::removeIfPresent);
     }

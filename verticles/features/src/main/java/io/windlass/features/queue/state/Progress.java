@@ -6,8 +6,10 @@ import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * The progress of a group in a partition of a topic.
@@ -39,6 +41,10 @@ public record Progress(
     public record Id(Id128 group, int topic, int partition) {
         public static Id of(Group.Id group, TopicPartition.Id lane) {
             return new Id(group.code(), lane.topic(), lane.partition());
+        }
+
+        public Delivery.Id at(long offset) {
+            return new Delivery.Id(group, topic, partition, offset);
         }
 
         public TopicPartition.Id lane() {
@@ -75,8 +81,51 @@ public record Progress(
 
     /** The number of further messages that may be unacknowledged. */
     public int room() {
-        long open = spans.stream().mapToLong(Span::count).sum();
-        return (int) Math.max(0, OPEN_MAX - open);
+        return (int) Math.max(0, OPEN_MAX - openCount());
+    }
+
+    public long openCount() {
+        return spans.stream().mapToLong(Span::count).sum();
+    }
+
+    /** The offsets of the open messages. */
+    LongStream offsets() {
+        return spans.stream().flatMapToLong(Span::offsets);
+    }
+
+    /** Returns a copy whose spans are in order, and have no message twice and none that will come as a new one. */
+    public Progress disjoint() {
+        List<Span> parts = new ArrayList<>();
+        long end = 0;
+        for (Span span :
+                spans.stream().sorted(Comparator.comparingLong(Span::from)).toList()) {
+            Span part = span.between(Math.max(end, span.from()), Math.min(next, span.to()));
+            if (part.count() > 0) {
+                parts.add(part);
+                end = part.to();
+            }
+        }
+        return with(next, parts).committedUpTo(committed);
+    }
+
+    Progress committedUpTo(long limit) {
+        return new Progress(id, group, Math.min(committed, limit), next, note, deadAtNanos, spans);
+    }
+
+    /**
+     * Returns a copy in which {@code messages}, in the order of their offsets, are open in the state of {@code like}.
+     */
+    public Progress opening(List<OpenKeys.Keyed> messages, Span like) {
+        List<Span> more = new ArrayList<>(spans);
+        int first = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            long end = messages.get(i).offset() + 1;
+            if (i + 1 == messages.size() || messages.get(i + 1).offset() > end) {
+                more.add(like.between(messages.get(first).offset(), end));
+                first = i + 1;
+            }
+        }
+        return with(next, more);
     }
 
     /** Drops the expired messages before {@code start}. */
@@ -115,8 +164,11 @@ public record Progress(
                 .findFirst();
     }
 
-    /** Records a redelivery of {@code portion}. */
-    public Progress again(Portion portion, Optional<Span> by) {
+    /** Records a delivery of {@code portion}, which {@code by} keeps open. */
+    public Progress taken(Portion portion, Optional<Span> by) {
+        if (portion.isNew()) {
+            return given(portion.to(), by);
+        }
         Span old = open(portion.from(), portion.deliveries()).orElseThrow();
         return replaced(portion.from(), portion.to(), old, by);
     }

@@ -26,6 +26,8 @@ public enum QueueRejection implements Rejection {
     PRODUCER_FENCED(1_806, 409, Retry.NEVER, "The producer is fenced by a newer epoch"),
     /** The producer's sequence number is out of order. */
     MESSAGES_MISSING(1_807, 409, Retry.NEVER, "The producer's sequence number is out of order"),
+    /** Another request has chosen the partition of an id, and has not stored its message. */
+    MESSAGE_ID_TAKEN(1_845, 409, Retry.LATER, "Another request is sending this message_id to another partition"),
     /** The group does not exist. */
     GROUP_NOT_FOUND(1_808, 404, Retry.NEVER, "There is no such consumer group"),
     /** The operation is not allowed while the group has members. */

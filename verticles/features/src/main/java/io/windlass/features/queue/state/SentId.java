@@ -2,6 +2,7 @@ package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 
 /**
@@ -9,8 +10,14 @@ import io.windlass.kernel.rule.Moment;
  *
  * @param offset of its message, {@link #DELAYED} if it has none yet
  * @param endsAtNanos when it may be used again
+ * @param content see {@link UsedId}
  */
-public record SentId(Id id, int partition, long offset, long endsAtNanos) {
+public record SentId(
+        Id id,
+        int partition,
+        long offset,
+        long endsAtNanos,
+        @Since(4) int content) {
     static final RecordTable<Id, SentId> ROWS = RecordTable.of("sent-ids", Id.class, SentId.class);
 
     /** In place of an offset: the message is delivered later. */

@@ -1,5 +1,7 @@
 package io.windlass.features.queue.state;
 
+import java.util.stream.LongStream;
+
 /**
  * A range of messages that a group has polled but not acknowledged.
  *
@@ -18,6 +20,10 @@ public record Span(long from, long to, int deliveries, long visibleAtNanos, bool
 
     long count() {
         return to - from;
+    }
+
+    public LongStream offsets() {
+        return LongStream.range(from, to);
     }
 
     boolean contains(long offset) {

@@ -33,7 +33,7 @@ public final class Topics {
                             SentId.ROWS,
                             Delayed.ROWS,
                             Producer.ROWS,
-                            DeadLetter.ROWS),
+                            Delivery.ROWS),
                     ConsumerGroups.TABLES,
                     List.of(
                             StoredIndex.ROWS,
@@ -60,12 +60,12 @@ public final class Topics {
     public final SortedRecords<Producer> producersByUse;
     final SortedRecords<Topic> byNumber;
     public final SortedRecords<SentId> sentIdsByEnd;
-    public final SortedRecords<Delayed> delayedByTime;
+    public final DelaySchedule schedule = new DelaySchedule(this);
 
     public final SortedRecords<TopicPartition> lanesByDueTime;
     public final LongPolls<TopicPartition.Id, TopicPartition> arrivals = new LongPolls<>(TopicPartition::id);
     public final ConsumerGroups readers;
-    public final DeadLetters deadLetters;
+    public final Deliveries deliveries;
     public final Indexes indexes;
     public final MessageIds messageIds;
     public final Spreads spreads;
@@ -104,12 +104,12 @@ public final class Topics {
         this.producersByUse = producers.sortedBy(Producer::usedAtNanos);
         this.byNumber = topics.sortedBy(Topic::number);
         this.sentIdsByEnd = sentIds.sortedBy(SentId::endsAtNanos);
-        this.delayedByTime = delayed.sortedBy(Delayed::deliverAtNanos);
+        delayed.follow(schedule);
 
         this.lanesByDueTime = lanes.sortedBy(TopicPartition::dueAtNanos);
         lanes.follow(arrivals);
         this.readers = new ConsumerGroups(source, this);
-        this.deadLetters = new DeadLetters(source, this);
+        this.deliveries = new Deliveries(source, this);
     }
 
     long count(int kind) {
@@ -122,7 +122,7 @@ public final class Topics {
     }
 
     /** Marks {@code number} as allocated. */
-    public void used(int kind, int number) {
+    public void used(int kind, long number) {
         if (number > count(kind)) {
             counters.put(new Counter(kind, number));
         }
@@ -254,7 +254,7 @@ public final class Topics {
     }
 
     /** The topic with a number; committed rows only. */
-    Optional<Topic> numbered(int number) {
+    public Optional<Topic> numbered(int number) {
         return byNumber.between(number, number, 1).stream().findFirst();
     }
 

@@ -272,6 +272,6 @@ public final class Transactions {
         if (group.members().isEmpty()) {
             readers.retain(id, lane.id(), moment);
         }
-        readers.progress.put(readers.progress(group, lane).committing(row.offset, row.note, lane));
+        readers.reset(readers.progress(group, lane).committing(row.offset, row.note, lane));
     }
 }

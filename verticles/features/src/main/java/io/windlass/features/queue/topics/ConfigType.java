@@ -23,11 +23,11 @@ public final class ConfigType implements FieldType<TopicConfig> {
         Map<String, TopicConfig.Entry> entries = new TreeMap<>();
         for (Map.Entry<?, ?> member : members.entrySet()) {
             String setting = member.getKey().toString();
-            if (settings().noneMatch(setting::equals)) {
+            if (TopicSetting.named(setting).isEmpty()) {
                 return new Read.Bad<>(
                         TopicSetting.refusal(setting, "is none of " + settings().toList()));
             }
-            if (member.getValue().equals("")) {
+            if (member.getValue().equals("") && settings().anyMatch(setting::equals)) {
                 return new Read.Bad<>(TopicSetting.refusal(setting, "must have a value, or be null"));
             }
             entries.put(

@@ -26,6 +26,7 @@ public record Delivered(Deliver cause, long offset) implements QueueEvent {
             state.delayed.remove(cause.id());
         } else {
             state.delayed.put(message.delivered());
+            state.schedule.delivered(message);
             TopicPartition lane = state.lane(message.lane()).orElseThrow();
             Delayed.Id from = cause.id();
             BatchLocation place =
@@ -38,7 +39,7 @@ public record Delivered(Deliver cause, long offset) implements QueueEvent {
     }
 
     private void put(Topics state, SentId id) {
-        state.sentIds.put(new SentId(id.id(), id.partition(), offset, id.endsAtNanos()));
+        state.sentIds.put(new SentId(id.id(), id.partition(), offset, id.endsAtNanos(), id.content()));
     }
 
     @Override

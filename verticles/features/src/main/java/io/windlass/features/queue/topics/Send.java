@@ -6,6 +6,7 @@ import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.UsedId;
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicConfig;
@@ -35,6 +36,10 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
      * @param indexes the messages' indexes in the request; empty for one result per batch
      */
     public record Part(int partition, Optional<Id128> id, long deliverAtNanos, List<Integer> indexes, Batch batch) {
+        int content(Topics state) {
+            return id.isPresent() && state.deliveries.isRevised() ? UsedId.contentOf(batch) : 0;
+        }
+
         private Sent.Put again(long offset) {
             return new Sent.Put(partition, offset, false);
         }
@@ -147,14 +152,14 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     }
 
     /** The message that a log has stored under an id. */
-    private static Optional<Sent.Put> firstUse(Topics state, Topic topic, Id128 id, long nowNanos) {
+    static Optional<SentId> firstUse(Topics state, Topic topic, Id128 id, long nowNanos) {
+        SentId.Id key = new SentId.Id(topic.number(), id);
         return state.sentIds
-                .find(new SentId.Id(topic.number(), id))
-                .map(used -> new Sent.Put(used.partition(), used.offset(), false))
+                .find(key)
                 .or(() -> state.messageIds
                         .window(topic)
                         .flatMap(window -> state.messageIds.find(topic, window, id, nowNanos))
-                        .map(used -> new Sent.Put(used.partition(), used.offset(), false)));
+                        .map(used -> new SentId(key, used.partition(), used.offset(), 0, used.content())));
     }
 
     /** Finds the partitions in which a log has messages with these ids. */
@@ -183,7 +188,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         private final Topic topic;
         private final Moment moment;
         private final Map<Integer, Long> ends = new HashMap<>();
-        private final Map<Id128, Sent.Put> ids = new HashMap<>();
+        private final Map<Id128, SentId> ids = new HashMap<>();
 
         Putting(Topics state, Topic topic, Moment moment) {
             this.state = state;
@@ -200,6 +205,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         private Sent.Put put(Part part) {
             Optional<Sent.Put> first = part.id
                     .flatMap(this::first)
+                    .map(used -> Sent.Put.repeating(used, part.content(state)))
                     .or(() -> state.producer(topic, part.partition, part.batch)
                             .flatMap(known -> known.find(part.batch))
                             .map(part::again));
@@ -207,16 +213,19 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
                 return first.get();
             }
             Sent.Put put = new Sent.Put(part.partition, offset(part), true);
-            part.id.ifPresent(id -> ids.put(id, put.again()));
+            part.id.ifPresent(id -> ids.put(
+                    id,
+                    new SentId(
+                            new SentId.Id(topic.number(), id), put.partition(), put.offset(), 0, part.content(state))));
             return put;
         }
 
-        private Optional<Sent.Put> first(Id128 id) {
+        private Optional<SentId> first(Id128 id) {
             return Optional.ofNullable(ids.get(id)).or(() -> firstUse(state, topic, id, moment.timeNanos()));
         }
 
         private long offset(Part part) {
-            if (part.deliverAtNanos > moment.timeNanos()) {
+            if (part.deliverAtNanos > moment.timeNanos() || state.schedule.isBehind(part.deliverAtNanos)) {
                 return SentId.DELAYED;
             }
             long offset = ends.computeIfAbsent(

@@ -31,18 +31,20 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             "results",
             Shapes.list(Result.of(
                     Result.Member.of("partition", Shapes.whole(0, 2)),
-                    Result.Member.of("offset", Shapes.whole(0, 17)).orNull()))));
+                    Result.Member.of("offset", Shapes.whole(0, 17)).orNull(),
+                    Result.Member.of("dropped", Shapes.text("other-content")).sometimes()))));
 
     /**
      * The partition and offset of a part.
      *
+     * @param partition inverted if the id was first sent with other content
      * @param offset of its first message, {@link SentId#DELAYED} if it is delayed
      * @param isNew false for a message that was sent before
      */
     record Put(int partition, long offset, boolean isNew) {
-        /** Returns this result marked as a duplicate. */
-        Put again() {
-            return new Put(partition, offset, false);
+        static Put repeating(SentId first, int content) {
+            boolean isSame = first.content() == 0 || first.content() == content;
+            return new Put(isSame ? first.partition() : ~first.partition(), first.offset(), false);
         }
     }
 
@@ -63,8 +65,9 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
         long idEnd = moment.timeNanos() + topic.terms().retention().nanos();
         if (id.isPresent()
                 && (put.offset == SentId.DELAYED
-                        || !state.messageIds.add(topic, id.get().message(), put.partition, put.offset, moment))) {
-            state.sentIds.put(new SentId(id.get(), put.partition, put.offset, idEnd));
+                        || !state.messageIds.add(
+                                topic, id.get().message(), put.partition, put.offset, sent.content(state), moment))) {
+            state.sentIds.put(new SentId(id.get(), put.partition, put.offset, idEnd, sent.content(state)));
         }
         TopicPartition lane = state.lane(topic, put.partition);
         int bytes = sent.batch().size();
@@ -93,10 +96,26 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
                 results.put(i, produced(put, cause.parts().get(i).batch()));
             }
             for (int behind = 0; behind < indexes.size(); behind++) {
-                results.put(indexes.get(behind), result(put.partition, put.offset + behind));
+                results.put(
+                        indexes.get(behind),
+                        put.isNew ? result(put.partition, put.offset + behind) : repeated(state, put));
             }
         }
         return Answer.done(out -> out.list("results", List.copyOf(results.values())));
+    }
+
+    /** The result for a known id, which tells if no reader will get the message. */
+    private Document repeated(Topics state, Put put) {
+        boolean isOther = put.partition < 0;
+        int partition = isOther ? ~put.partition : put.partition;
+        long start = state.lane(state.topics.find(cause.topic()).orElseThrow(), partition)
+                .start();
+        return out -> {
+            result(partition, put.offset).write(out);
+            if (isOther || (put.offset != SentId.DELAYED && put.offset < start)) {
+                out.text("dropped", isOther ? "other-content" : "deleted");
+            }
+        };
     }
 
     /** The result for a client of Kafka. */

@@ -64,11 +64,10 @@ class ConsumerGroupsTest {
         assertTrue(shop.poll("m1", "limit", 1L).contains("one"));
         assertFalse(shop.poll("m2").contains("two"), "the only partition has a reader");
         shop.pass(Duration.ofSeconds(11));
-        String polled = shop.poll("m2");
-        assertTrue(polled.contains("two") && !polled.contains("one"), polled);
+        assertFalse(shop.poll("m2").contains("two"), "the first member may still be at work");
         assertTrue(shop.group().contains("member m1 and others was silent"), shop.group());
         shop.pass(Duration.ofSeconds(20));
-        assertTrue(shop.poll("m2").contains("one"));
+        assertTrue(shop.poll("m2").matches(".*one.*two.*"));
     }
 
     @Test

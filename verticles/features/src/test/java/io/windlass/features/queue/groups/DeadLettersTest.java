@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.TopicPartition;
@@ -68,7 +69,32 @@ class DeadLettersTest {
         refuse("orders-0-0-2");
         shop.pass(Duration.ofDays(15));
         assertFalse(letters().contains("poison"));
-        assertEquals(0, shop.state().deadLetters.all.count());
+        assertEquals(0, shop.state().deliveries.all.count());
+    }
+
+    @Test
+    void aGroupThatFormat3HasStoppedGoesOnAfterTheUpgrade() {
+        Shop old = new Shop();
+        old.live().fallBack(true);
+        old.put("orders", "max_deliveries", 1L);
+        old.send("orders", "value", "poison");
+        Take take = new Take(
+                new Group.Id(0, "shipping"),
+                "",
+                List.of(new Portion("orders", new TopicPartition.Id(1, 0), 0, 1, 0, true)),
+                1);
+        old.live().submit(take);
+        old.answer("nack", "receipts", List.of("orders-0-0-1.1"));
+        old.put("orders", "max_deliveries", 5L);
+        old.call("POST /v1/topics/{topic}/dead-letters/redrive", "topic", "orders", "reason", "mended");
+        old.seek("earliest");
+        old.live().submit(take);
+        assertFalse(old.state().deliveries.isRevised());
+        old.live().fallBack(false);
+        old.pass(Duration.ofSeconds(1));
+
+        assertEquals(2, old.poll("m1").split("poison", -1).length);
+        assertTrue(old.answer("ack", "receipts", List.of("orders-0-0-1.1")).contains("\"counted\":0"));
     }
 
     private void refuse(String receipt) {

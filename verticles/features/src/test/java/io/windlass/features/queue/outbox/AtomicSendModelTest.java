@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,22 @@ class AtomicSendModelTest {
         assertEquals(keys(accepted), keys(stored()));
         assertTrue(stored().containsAll(accepted));
         user.checkReplay();
+    }
+
+    @Test
+    void aNewerMessageDoesNotOvertakeTheParcelOfAFailedRequest() {
+        Supplier<Answer> newer = () -> user.queue.call(
+                "POST /v1/topics/{topic}/messages",
+                "topic",
+                "orders",
+                "messages",
+                List.of(Map.of("partition", 1L, "key", "c", "value", "1")));
+        send(home(), List.of("a=1", "b=1"), 99, 4);
+
+        assertInstanceOf(Unavailable.class, newer.get());
+        carry();
+        assertInstanceOf(Answer.Accepted.class, newer.get());
+        assertEquals(List.of("a=1", "b=1", "c=1"), stored());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.rule.Command;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,12 @@ public final class ScriptedRun {
         Endpoint<?> called = feature.endpoint(endpoint);
         FeatureContract.conforms(called, (Verb.Single<?>) called.verb(), answer, answersMet);
         return Members.of(accepted.document());
+    }
+
+    /** Submits a command that requests cause only during an upgrade or in several partitions. It must be accepted. */
+    @SuppressWarnings("unchecked")
+    public <S> void submit(Command<S> command) {
+        assertInstanceOf(Answer.Accepted.class, ((LiveRun<S>) feature.live()).submit(command));
     }
 
     /** The kinds of success and the optional members so far, named as {@link FeatureContract#answersNotMet} does. */

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * #isIgnoredAtCreation}.
  *
  * @param usual the default value
- * @param isForHttp whether it changes what the queue does. The others are taken from Kafka's
- *     clients only, with values that are true of the queue anyway
+ * @param isForHttp whether it changes what the queue does. The others are taken only
+ *     with values that are true of the queue anyway
  */
 public record TopicSetting(String name, String usual, SettingValues values, boolean isForHttp, String about) {
     private static final String NEVER = Long.toString(Long.MAX_VALUE);

@@ -1,0 +1,123 @@
+package io.windlass.features.queue;
+
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.index.LaneIndex;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.topics.QueueLog;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.query.Question;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * A series of the queue's meters.
+ *
+ * @param group empty for the delayed messages of a topic
+ */
+public record QueueFigure(Kind kind, int tenant, String topic, String group) {
+    /** The pairs of a group and a topic that a log reports, and likewise its topics. */
+    private static final int SERIES_MAX = 1_000;
+
+    /** The meters. */
+    public enum Kind {
+        LAG,
+        /** The time at which the oldest message of the lag was appended, in nanoseconds since 1970. */
+        OLDEST,
+        OPEN,
+        DEAD,
+        DELAYED
+    }
+
+    /** The sums of a group in a topic; {@code oldest} is the partition that lags most in time. */
+    private record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Progress> oldest) {
+        QueueFigure figure(Kind kind) {
+            return new QueueFigure(
+                    kind, Math.max(0, topic.id().tenant()), topic.id().topic(), group);
+        }
+    }
+
+    /** Asks a log for its figures, and puts them into {@code values}. */
+    public static Question<Topics> measure(Map<QueueFigure, Long> values) {
+        return (rows, now) -> {
+            rows.schedule.counts().entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                    .limit(SERIES_MAX)
+                    .forEach(count -> rows.numbered(count.getKey())
+                            .map(Topic::id)
+                            .ifPresent(
+                                    id -> values.put(new QueueFigure(Kind.DELAYED, id.tenant(), id.topic(), ""), (long)
+                                            count.getValue())));
+            List<Consumer<QueueLog>> reads = new ArrayList<>();
+            for (Sums sums : largest(rows)) {
+                values.put(sums.figure(Kind.OPEN), sums.open);
+                values.put(sums.figure(Kind.DEAD), sums.dead);
+                // The mirror of a topic in Kafka does not know its end.
+                if (sums.topic.id().tenant() >= 0) {
+                    values.put(sums.figure(Kind.LAG), sums.lag);
+                    values.put(sums.figure(Kind.OLDEST), Long.MAX_VALUE);
+                }
+                sums.oldest.ifPresent(progress -> {
+                    LaneIndex index = rows.indexes.from(
+                            rows.lane(progress.id().lane()).orElseThrow(), progress.done(), SERIES_MAX);
+                    reads.add(log -> index.walkAll(log, progress.done(), place -> {
+                        if (place.isVisible()) {
+                            values.put(sums.figure(Kind.OLDEST), place.timeNanos());
+                        }
+                        return !place.isVisible();
+                    }));
+                });
+            }
+            return QueueLog.trace(log -> {
+                reads.forEach(read -> read.accept(log));
+                return later -> Lookup.done();
+            });
+        };
+    }
+
+    private static List<Sums> largest(Topics rows) {
+        Map<Integer, Set<String>> readers = new TreeMap<>();
+        rows.readers.progress.forEach(one -> readers.computeIfAbsent(one.id().topic(), none -> new TreeSet<>())
+                .add(one.group()));
+        List<Sums> all = new ArrayList<>();
+        readers.forEach((number, groups) -> rows.numbered(number).ifPresent(topic -> {
+            List<TopicPartition> lanes = rows.lanesHere(topic).stream()
+                    .filter(lane -> rows.lane(lane.id()).isPresent())
+                    .toList();
+            groups.forEach(group -> all.add(sum(rows, topic, lanes, group)));
+        }));
+        return all.stream()
+                .sorted(Comparator.comparingLong(one -> -one.lag - one.dead))
+                .limit(SERIES_MAX)
+                .toList();
+    }
+
+    private static Sums sum(Topics rows, Topic topic, List<TopicPartition> lanes, String name) {
+        Group group = rows.readers.group(new Group.Id(topic.id().tenant(), name));
+        long lag = 0;
+        long open = 0;
+        long dead = 0;
+        TreeMap<Long, Progress> byAge = new TreeMap<>();
+        for (TopicPartition lane : lanes) {
+            Progress progress = rows.readers.shown(rows.readers.progress(group, lane));
+            long behind = lane.end() - progress.done();
+            open += progress.openCount();
+            dead += rows.deliveries.countDead(progress.id());
+            // Kafka's consumers commit before the marker of the last transaction.
+            if (behind > 1 || (behind == 1 && rows.indexes.newest(lane).isVisible())) {
+                lag += behind;
+                byAge.put(rows.indexes.sequenceNear(lane, progress.done()), progress);
+            }
+        }
+        return new Sums(topic, name, lag, open, dead, byAge.values().stream().findFirst());
+    }
+}

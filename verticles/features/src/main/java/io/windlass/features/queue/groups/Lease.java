@@ -1,0 +1,109 @@
+package io.windlass.features.queue.groups;
+
+import io.windlass.features.queue.state.DeliverableRange;
+import io.windlass.features.queue.state.Delivery;
+import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.OpenKeys;
+import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.QueueEvent;
+import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.Span;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gives a member the messages that it has read, if they are still its turn.
+ *
+ * @param messages those of each portion; its other offsets are markers or gaps, and count as done
+ * @param nowNanos the time by which the poll found them visible
+ */
+@Message(value = 0x0823, format = 4)
+public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing share, long holder, long nowNanos)
+        implements FreeingCommand {
+    /** The member of the answer with the number for the receipts. */
+    public static final String RECEIPT = "receipt";
+
+    /** So many rows are admitted however full the tables are. */
+    private static final int FREE_ROWS = 10_000;
+
+    @Override
+    public boolean isFreeing(Topics state, boolean hasReserve) {
+        boolean addsRows = take.visibleNanos() > 0 && take.portions().stream().anyMatch(one -> one.deliveries() == 0);
+        return take.isFreeing(state, hasReserve)
+                && (hasReserve || !addsRows || state.deliveries.all.count() < FREE_ROWS);
+    }
+
+    @Override
+    public Outcome<Topics> decide(Topics state, Moment moment) {
+        Group group = state.readers.group(take.group());
+        long time = Math.max(nowNanos, moment.timeNanos());
+        Map<TopicPartition, List<DeliverableRange>> free = new HashMap<>();
+        boolean isFree = (take.member().isEmpty() || take.isAssigned(state, group))
+                && take.portions().stream()
+                        .allMatch(portion -> portion.find(state, take.group()).stream()
+                                .flatMap(lane -> free
+                                        .computeIfAbsent(
+                                                lane,
+                                                none -> state.readers.deliverable(
+                                                        portion.topic(),
+                                                        state.readers.polled(group, lane, share),
+                                                        Long.MAX_VALUE,
+                                                        share,
+                                                        holder,
+                                                        time))
+                                        .stream())
+                                .anyMatch(range -> range.has(portion)));
+        return isFree ? Outcome.logged(new Leased(this)) : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
+    }
+
+    /** Messages are out with a member, or done if it acknowledges on delivery. */
+    @Message(value = 0x08A3, format = 4)
+    public record Leased(Lease cause) implements QueueEvent {
+        @Override
+        public void evolve(Topics state, Moment moment) {
+            Take take = cause.take;
+            Group group = state.readers.group(take.group());
+            Map<TopicPartition, Progress> changed = new LinkedHashMap<>();
+            state.deliveries.nextReceipt();
+            for (int i = 0; i < take.portions().size(); i++) {
+                Portion portion = take.portions().get(i);
+                Progress before = changed.computeIfAbsent(
+                        take.enter(state, portion, moment), lane -> state.readers.polled(group, lane, cause.share));
+                Progress after = before.taken(portion, Optional.empty());
+                List<OpenKeys.Keyed> messages = cause.messages.get(i);
+                Optional<Span> out = take.span(state, before, portion, moment);
+                int receipt = state.deliveries.receipt();
+                for (OpenKeys.Keyed one : messages) {
+                    Delivery.Id id = before.id().at(one.offset());
+                    if (out.isPresent()) {
+                        state.deliveries.all.put(Delivery.open(id, one.hash(), receipt, cause.holder));
+                    } else {
+                        state.deliveries.all.removeIfPresent(id);
+                    }
+                }
+                changed.put(
+                        state.lane(portion.lane()).orElseThrow(),
+                        out.map(span -> after.opening(messages, span)).orElse(after));
+            }
+            changed.values().forEach(cause.share == Sharing.KEYS ? state.readers::advance : state.readers::reset);
+        }
+
+        @Override
+        public Answer answer(Topics state, Moment moment) {
+            int number = state.deliveries.receipt() ^ state.incarnation();
+            return Answer.done(out -> out.number(RECEIPT, number));
+        }
+    }
+}
