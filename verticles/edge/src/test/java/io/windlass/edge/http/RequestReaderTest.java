@@ -60,7 +60,7 @@ class RequestReaderTest {
     @Test
     void aBodyMemberDoesNotCountAsAParameterOfTheSameName() {
         assertBad("unknown-field", "start", read(put, "start=1", ""));
-        assertBad("unknown-field", "id", read(put, "", "{\"id\":\"visits\"}"));
+        assertBad("unknown-field", "id", read(put, "", "{\"id\":\"other\"}"));
     }
 
     @Test

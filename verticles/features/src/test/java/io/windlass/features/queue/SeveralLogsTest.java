@@ -57,7 +57,7 @@ class SeveralLogsTest {
     void aPollAndItsAcknowledgementReachBothTopics() {
         List<String> receipts = values(poll("m1"), "receipt");
 
-        assertEquals(Set.of(FIRST + "-0-0-1.1", SECOND + "-0-0-1.1"), Set.copyOf(receipts));
+        assertEquals(Set.of(FIRST + "-0-0-1.2", SECOND + "-0-0-1.2"), Set.copyOf(receipts));
         assertEquals(List.of("2"), values(post("ack", "receipts", receipts), "counted"));
         assertEquals(List.of("1", "0", "1", "0"), values(group(), "committed"));
         assertEquals(List.of(), values(poll("m1"), "receipt"));

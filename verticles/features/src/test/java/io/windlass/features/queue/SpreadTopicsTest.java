@@ -56,7 +56,7 @@ class SpreadTopicsTest {
         whole.call("POST /v1/topics/{topic}/messages", "topic", "orders", "messages", messages);
 
         assertEquals(
-                List.of(0, 0, 2),
+                List.of(0, 0, 3),
                 whole.partitions().stream()
                         .map(log -> log.log().size())
                         .sorted()

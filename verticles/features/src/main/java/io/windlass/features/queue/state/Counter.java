@@ -48,6 +48,9 @@ public record Counter(int kind, long value) {
     /** The latest {@code deliver_at} of the delayed messages that were appended. */
     static final int DELIVERED_UNTIL = 15;
 
+    /** The latest one of all delayed messages. */
+    static final int DELAYED_UNTIL = 17;
+
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;
 

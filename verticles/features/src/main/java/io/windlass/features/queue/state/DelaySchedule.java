@@ -40,10 +40,10 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
         return counts;
     }
 
-    /** Whether a message for a time that has passed could overtake one that still waits. For rules. */
+    /** Whether a message for a time that has passed could overtake one that waits for it. For rules. */
     public boolean isBehind(long timeNanos) {
         return timeNanos > 0
-                && topics.deliveries.isRevised()
+                && timeNanos <= topics.count(Counter.DELAYED_UNTIL)
                 && topics.delayed.count() > 0
                 && timeNanos >= topics.count(Counter.DELIVERED_UNTIL);
     }

@@ -308,6 +308,9 @@ public final class Topics {
     /** Stores a delayed message and its lane, which may not have a row yet. */
     public void delay(Delayed message, TopicPartition lane) {
         delayed.put(message);
+        if (deliveries.isRevised()) {
+            used(Counter.DELAYED_UNTIL, message.deliverAtNanos());
+        }
         lanes.put(lane);
     }
 

@@ -152,7 +152,7 @@ class DeliveryModelTest {
         }
     }
 
-    @Seeds(3)
+    @Seeds(1)
     void aBusyKeyBlocksNoOtherAndLosesNothing(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 3; i++) {

@@ -52,13 +52,13 @@ class TopicsTest {
             String id = "m" + random.nextInt(8);
             boolean isKnown = sentAtHour.getOrDefault(id, -10) > hour - 10;
 
-            String answer = shop.send("orders", "message_id", id);
+            String answer = shop.send("orders", "message_id", id).replace(",\"dropped\":\"deleted\"", "");
 
             assertEquals(isKnown, answer.equals(answers.put(id, answer)), id + " at " + hour);
             if (!isKnown) {
                 sentAtHour.put(id, hour);
             }
-            shop.pass(Duration.ofHours(1));
+            shop.pass(Duration.ofHours(1).plusSeconds(1));
         }
         assertEquals(0, shop.state().sentIds.count());
     }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.features.queue.KafkaUser;
+import io.windlass.features.queue.batch.Batches;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.TransactionCoordinator;
@@ -60,6 +62,23 @@ class StagedOffsetsTest {
         end(first, true);
         assertEquals(Set.of(2L, 3L), polled());
         user.checkReplay();
+    }
+
+    @Test
+    void onePollCrossesTheMarkersOfManyTransactions() {
+        Transactor session = user.init("t", 60_000);
+        for (int i = 0; i < 30; i++) {
+            user.queue.run(coordinator.extend(session, List.of(LANE), none -> {}));
+            user.produce(
+                    LANE,
+                    Batches.transactional(KafkaUser.batch(List.of("k=v")), session.producer(), session.epoch(), i));
+            end(session, i % 3 > 0);
+        }
+
+        Answer polled = user.queue.call(
+                "POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("orders"));
+
+        assertEquals(4 + 20, JsonText.of(polled).split("receipt", -1).length - 1);
     }
 
     private Transactor stage(String name, long offset) {
