@@ -5,6 +5,7 @@ import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.ForgetLetters;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Delivery;
@@ -34,6 +35,8 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -150,5 +153,10 @@ interface QueueDueWork extends Feature<Topics> {
                 .map(Progress::id)
                 .toList();
         return new RemoveGroup(group.id(), progress, /* isForSilence= */ true);
+    }
+
+    @Override
+    default Outcome<Topics> decide(Command<Topics> command, Topics decided, Moment moment) {
+        return ReviseQueue.before(command.decide(decided, moment), decided);
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.features.queue;
 
 import io.windlass.features.queue.compaction.DueCompactions;
 import io.windlass.features.queue.external.RemoteEndpoints;
-import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.http.QueueEndpoints;
 import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
@@ -22,8 +21,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.RemoteBroker;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -76,11 +73,6 @@ public final class QueueFeature implements QueueDueWork {
     public List<Command<Topics>> genesis(Topics decided) {
         int number = incarnation.getAsInt();
         return number == 0 || number == decided.incarnation() ? List.of() : List.of(new BeginIncarnation(number));
-    }
-
-    @Override
-    public Outcome<Topics> decide(Command<Topics> command, Topics decided, Moment moment) {
-        return ReviseQueue.before(command.decide(decided, moment), decided);
     }
 
     @Override

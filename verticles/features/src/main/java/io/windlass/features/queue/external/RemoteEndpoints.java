@@ -10,6 +10,7 @@ import io.windlass.features.queue.http.PurgeRequest;
 import io.windlass.features.queue.http.ReadLetters;
 import io.windlass.features.queue.http.ReadRequest;
 import io.windlass.features.queue.http.SendRequest;
+import io.windlass.features.queue.http.TopicEndpoints;
 import io.windlass.features.queue.http.TopicRequest;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
@@ -84,7 +85,11 @@ public final class RemoteEndpoints {
             case "GET partitions" ->
                 runs(Topic.Id.class, (in, id) -> in.topics().partitions(id));
             case "POST messages" ->
-                runs(SendRequest.class, (in, send) -> in.messages().send(send, in.request.timeNanos()));
+                runs(
+                        SendRequest.class,
+                        (in, send) -> in.request.find(TopicEndpoints.KEY).isPresent()
+                                ? Plan.done(Remote.unsupported("idempotency_key", "deduplication"))
+                                : in.messages().send(send, in.request.timeNanos()));
             case "GET messages" ->
                 runs(ReadRequest.class, (in, read) -> in.messages().read(read));
             case "GET dead-letters" ->
@@ -160,7 +165,7 @@ public final class RemoteEndpoints {
     }
 
     private Endpoint<Topics> with(RecordRequest<?> form, Verb<Topics> verb) {
-        return embedded.with(form.fields(), SendRequest.key(form.fields()), verb);
+        return embedded.with(embedded.id().isPresent() ? embedded.fields() : form.fields(), embedded.id(), verb);
     }
 
     /** A request with the tenant of the mirrors. */

@@ -35,9 +35,7 @@ import java.util.Optional;
 /** Sends messages to a Kafka cluster and reads them there. */
 record RemoteMessages(Remote remote, Logs logs) {
     Step<Topics, Answer> send(SendRequest request, long nowNanos) {
-        if (request.idempotencyKey().isPresent()) {
-            return Plan.done(Remote.unsupported("idempotency_key", "deduplication"));
-        }
+
         for (int i = 0; i < request.messages().size(); i++) {
             NewMessage message = request.messages().get(i);
             if (message.isAlone()) {

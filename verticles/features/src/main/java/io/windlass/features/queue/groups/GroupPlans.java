@@ -1,12 +1,10 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
-import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Receipt;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -15,8 +13,6 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -29,8 +25,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Changes of a consumer group that reach the logs of all its topics. */
 public final class GroupPlans {
@@ -165,60 +159,6 @@ public final class GroupPlans {
                     out.number("end_offset", ends.get(one.lane()));
                 }))
                 .orElse(Plan.OK));
-    }
-
-    /**
-     * Submits to each log the commands that {@code next} finds there, and then gives {@code answer}. Timers do the same
-     * later, so a failure changes nothing.
-     */
-    public static <C extends QueueCommand> Step<Topics, Answer> windUp(
-            Request request, int logs, RowLookup<Topics, Optional<C>> next, Answer answer) {
-        return Plan.each(
-                        IntStream.range(0, request.writes(ReviseQueue.FORMAT) ? logs : 0)
-                                .boxed()
-                                .toList(),
-                        log -> drain(Route.at(log), next, Optional.empty()))
-                .transform(any -> Plan.done(answer));
-    }
-
-    private static <C extends QueueCommand> Step<Topics, Answer> drain(
-            Route log, RowLookup<Topics, Optional<C>> next, Optional<C> last) {
-        return Plan.read(log, next)
-                .then(found -> found.isEmpty() || found.equals(last)
-                        ? Plan.done(Plan.OK)
-                        : Plan.submit(log, found.get()).then(() -> drain(log, next, found)));
-    }
-
-    /** Finds the nack that gives back the messages of a member. */
-    public record FindHeld(Group.Id group, long holder) implements RowLookup<Topics, Optional<Acknowledge>> {
-        @Override
-        public Optional<Acknowledge> read(Topics rows, Moment now) {
-            List<Receipt> held = rows.readers.progressOf(rows.readers.group(group)).stream()
-                    .flatMap(progress ->
-                            rows.name(progress.id().lane()).stream().flatMap(lane -> receipts(rows, progress, lane)))
-                    .limit(Deliveries.BATCH_MAX)
-                    .toList();
-            return Optional.of(new Acknowledge(group, held, false, 0, "its member has left"))
-                    .filter(any -> !held.isEmpty());
-        }
-
-        private Stream<Receipt> receipts(Topics rows, Progress progress, Broker.NamedPartition lane) {
-            return progress.spans().stream()
-                    .filter(span -> rows.deliveries.holder(progress, span) == holder)
-                    .flatMap(span -> span.offsets()
-                            .mapToObj(
-                                    offset -> new Receipt(lane.topic(), lane.partition(), offset, span.deliveries())));
-        }
-    }
-
-    /** Finds the dead letters of deleted groups, which a new group of the same name must not inherit. */
-    public record FindObsolete() implements RowLookup<Topics, Optional<ForgetLetters>> {
-        @Override
-        public Optional<ForgetLetters> read(Topics rows, Moment now) {
-            return Optional.of(rows.deliveries.obsolete())
-                    .filter(ids -> !ids.isEmpty())
-                    .map(ForgetLetters::new);
-        }
     }
 
     /** The coordinator comes first: it checks the member and its generation. */

@@ -6,6 +6,7 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.READ;
 import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.Acknowledged;
 import io.windlass.features.queue.groups.Extend;
+import io.windlass.features.queue.groups.GroupCleanup;
 import io.windlass.features.queue.groups.GroupPlans;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.OffsetsSet;
@@ -98,8 +99,8 @@ public final class GroupEndpoints {
                             Route.at(new Logs(group.tenant(), logs).of(group.group())),
                             new Leave(group, List.of(member), false))
                     .map(success -> Answer.done(out -> out.text("member", member)))
-                    .transform(answer -> GroupPlans.windUp(
-                            request, logs, new GroupPlans.FindHeld(group, Delivery.holderOf(member)), answer));
+                    .transform(answer -> GroupCleanup.windUp(
+                            request, logs, new GroupCleanup.FindHeld(group, Delivery.holderOf(member)), answer));
         }
     }
 
@@ -216,7 +217,7 @@ public final class GroupEndpoints {
     public static Plan<Topics> remove(Group.Id id, Request request) {
         return logs -> GroupPlans.remove(id)
                 .begin(logs)
-                .then(answer -> GroupPlans.windUp(request, logs, new GroupPlans.FindObsolete(), answer));
+                .then(answer -> GroupCleanup.windUp(request, logs, new GroupCleanup.FindObsolete(), answer));
     }
 
     private static SpreadTopics spread(Request request) {

@@ -7,19 +7,15 @@ import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.AnswerNumbers;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.format.FormatFeature;
@@ -34,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The HTTP endpoints of dead letters. */
@@ -56,7 +51,7 @@ public final class LetterEndpoints {
             @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
             Optional<String> group) {
         public Step<Topics, Answer> run(int logs) {
-            return new Sweep(topic, new FindLetters(this), ids -> new Redrive(topic, reason, ids), "redriven")
+            return new LetterSweep(topic, new FindLetters(this), ids -> new Redrive(topic, reason, ids), "redriven")
                     .run(0, logs, 0);
         }
     }
@@ -76,7 +71,7 @@ public final class LetterEndpoints {
             implements Lookup<Topics, Letters> {
         public Step<Topics, Answer> run(Request request, int logs) {
             return request.writes(ReviseQueue.FORMAT)
-                    ? new Sweep(topic, this, DeleteLetters::new, "deleted").run(0, logs, 0)
+                    ? new LetterSweep(topic, this, DeleteLetters::new, "deleted").run(0, logs, 0)
                     : Plan.refuse(FormatFeature.TOO_NEW);
         }
 
@@ -89,30 +84,6 @@ public final class LetterEndpoints {
                     id -> partition.orElse(id.partition()) == id.partition()
                             && offset.orElse(id.offset()) == id.offset(),
                     found);
-        }
-    }
-
-    /** Applies a command to the dead letters in the logs of a topic, and adds up the member {@code counted}. */
-    private record Sweep(
-            Topic.Id topic,
-            Lookup<Topics, Letters> letters,
-            Function<List<Delivery.Id>, QueueCommand> command,
-            String counted) {
-        /** Runs in the log that comes {@code shift} places after the topic's home, and in the later ones. */
-        Step<Topics, Answer> run(int shift, int logs, long done) {
-            if (shift == logs || done >= Deliveries.BATCH_MAX) {
-                return Plan.done(Answer.done(out -> out.number(counted, done)));
-            }
-            Route route = topic.route().shifted(shift);
-            return Plan.read(route, letters)
-                    .then(found -> Plan.submit(
-                                    route,
-                                    command.apply(found.ids.stream()
-                                            .limit(Deliveries.BATCH_MAX - done)
-                                            .toList()))
-                            .then(answer -> run(
-                                    found.isSpread ? shift + 1 : logs, logs, done + AnswerNumbers.of(answer, counted))))
-                    .recover(refusal -> Plan.refuse(done == 0 ? refusal : Unavailable.UNDER_WAY));
         }
     }
 

@@ -14,7 +14,8 @@ public final class QueueGlossary {
                     expired: The number of receipts that came too late; their messages come again.
                     group: The name of the consumer group.
                     headers: The headers, texts by name.
-                    key: The key; messages with the same key are in the same partition, in order.
+                    idempotency_key: With its place in the request, the id of each message that has none.
+            key: The key; messages with the same key are in the same partition, in order.
                     member: The id of a member of the consumer group.
                     messages: The messages in the order of their offsets.
                     next_offset: The offset to read from for the next page.

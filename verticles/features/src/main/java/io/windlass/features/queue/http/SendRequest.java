@@ -12,7 +12,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 
 /** Messages that a client sends by HTTP. */
 public record SendRequest(
@@ -35,37 +33,20 @@ public record SendRequest(
         Acks acks,
 
         @Property(value = "The messages.", min = 1, max = 1_000)
-        List<NewMessage> messages,
+        List<NewMessage> messages) {
 
-        @Property(
-                value = "Deduplicates the request: with its place, it is the id of each message without one.",
-                example = "click-1")
-        Optional<String> idempotencyKey) {
-    /** The field that the header {@code Idempotency-Key} supplies, if these are the fields of a send. */
-    @SuppressWarnings("unchecked")
-    public static Optional<Field<String>> key(List<Field<?>> fields) {
-        return fields.stream()
-                .filter(field -> field.name().equals("idempotency_key"))
-                .map(field -> (Field<String>) field)
-                .findFirst();
-    }
-
-    /** No id of a client has a line break. */
-    private SendRequest identified() {
-        return idempotencyKey
-                .map(key -> new SendRequest(
-                        topic,
-                        acks,
-                        IntStream.range(0, messages.size())
-                                .mapToObj(i -> messages.get(i).identified(key + "\n" + i))
-                                .toList(),
-                        idempotencyKey))
-                .orElse(this);
+    /** Gives each message without an id one with a line break, which no id of a client has. */
+    private SendRequest identified(String key) {
+        List<NewMessage> all = new ArrayList<>();
+        messages.forEach(one -> all.add(one.identified(key + "\n" + all.size())));
+        return new SendRequest(topic, acks, all);
     }
 
     /** Looks up the partition count, which is needed to place keys, and then sends. */
     static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request) {
-        SendRequest read = form.read(request).identified();
+        SendRequest given = form.read(request);
+        SendRequest read =
+                request.find(TopicEndpoints.KEY).map(given::identified).orElse(given);
 
         return read.contents(request.timeNanos())
                 .then(contents -> Read.good(

@@ -19,15 +19,23 @@ import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The HTTP endpoints that manage topics and send and read messages. */
 public final class TopicEndpoints {
+    /** The field of a send that the header {@code Idempotency-Key} supplies. */
+    public static final Field<String> KEY =
+            Field.optional("idempotency_key", FieldTypes.name(FieldType.INVALID_FIELD), "click-1");
+
     private static final String ALL_PATH = "/v1/topics";
     private static final String TOPIC = ALL_PATH + "/{topic}";
 
@@ -98,7 +106,7 @@ public final class TopicEndpoints {
                         SendRequest.class,
                         form -> new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
                 .withBody(BODY_BYTES_MAX);
-        return send.with(send.fields(), SendRequest.key(send.fields()), send.verb());
+        return send.with(Stream.concat(send.fields().stream(), Stream.of(KEY)).toList(), Optional.of(KEY), send.verb());
     }
 
     private static Endpoint<Topics> read(Unpacker unpacker) {
