@@ -10,6 +10,7 @@ import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.OutsideCalls;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.payment.PaymentFeature;
+import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
@@ -41,10 +42,13 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
                 meters.map(all -> all.counting(outside)).orElse(outside));
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
+        var lag = Engines.find(features, QueueFeature.class).map(queue -> new QueueMeters(queue, registry));
+        lag.ifPresent(all -> vertx.setPeriodic(QueueMeters.PERIOD_MILLIS, timer -> all.publish()));
         service.whenHosted(partition -> {
             effects.serve(partition);
             meters.ifPresent(all -> all.serve(partition));
             feeds.ifPresent(all -> all.serve(partition));
+            lag.ifPresent(all -> all.serve(partition));
         });
     }
 

@@ -17,6 +17,7 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +132,33 @@ public final class GroupPlans {
             Logs logs = new Logs(all.group().tenant(), count, spread);
             return check(logs, all.offsets()).then(checked -> commit(logs, all, checked));
         };
+    }
+
+    /** Like {@link #commit(SetOffsets, SpreadTopics)}, but refuses an offset that would skip future messages. */
+    public static Plan<Topics> reset(SetOffsets all, SpreadTopics spread) {
+        List<SetOffsets.Offset> latest = all.offsets().stream()
+                .map(one -> new SetOffsets.Offset(one.topic(), one.partition(), SetOffsets.LATEST, ""))
+                .toList();
+        return count -> check(new Logs(all.group().tenant(), count, spread), latest)
+                .then(checked -> {
+                    Map<Broker.NamedPartition, Long> ends = new HashMap<>();
+                    checked.stream()
+                            .filter(one -> one.refusal.isEmpty())
+                            .forEach(one -> ends.put(one.offset.lane(), one.offset.offset()));
+                    return checkEnds(all, ends).then(() -> commit(all, spread).begin(count));
+                });
+    }
+
+    /** Refuses the first offset that is beyond the end of its partition. */
+    public static Step<Topics, Answer> checkEnds(SetOffsets all, Map<Broker.NamedPartition, Long> ends) {
+        return Plan.done(all.offsets().stream()
+                .filter(one -> one.offset() > ends.getOrDefault(one.lane(), Long.MAX_VALUE))
+                .findFirst()
+                .<Answer>map(one -> Answer.rejected(QueueRejection.OFFSET_AHEAD, out -> {
+                    document(one).write(out);
+                    out.number("end_offset", ends.get(one.lane()));
+                }))
+                .orElse(Plan.OK));
     }
 
     /** The coordinator comes first: it checks the member and its generation. */

@@ -2,6 +2,7 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
+import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
@@ -34,13 +35,22 @@ public record SendRequest(
         @Property(value = "The messages.", min = 1, max = 1_000)
         List<NewMessage> messages) {
 
+    /** Gives each message without an id one with a line break, which no id of a client has. */
+    private SendRequest identified(String key) {
+        List<NewMessage> all = new ArrayList<>();
+        messages.forEach(one -> all.add(one.identified(key + "\n" + all.size())));
+        return new SendRequest(topic, acks, all);
+    }
+
     /** Looks up the partition count, which is needed to place keys, and then sends. */
     static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request) {
-        SendRequest read = form.read(request);
+        SendRequest given = form.read(request);
+        SendRequest read =
+                request.find(TopicEndpoints.KEY).map(given::identified).orElse(given);
 
         return read.contents(request.timeNanos())
-                .then(contents -> Read.good(logs ->
-                        FindTopic.required(read.topic).then(found -> read.send(found, contents, request.timeNanos()))));
+                .then(contents -> Read.good(
+                        logs -> FindTopic.required(read.topic).then(found -> read.send(found, contents, request))));
     }
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
@@ -58,11 +68,12 @@ public record SendRequest(
         return Read.good(contents);
     }
 
-    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
+    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, Request request) {
+        long nowNanos = request.timeNanos();
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
             // A plan of its own, so that the reply has only the positions of its logs.
-            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
+            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos, request.writes(ReviseQueue.FORMAT));
             return Plan.submit(new Verb.Intent<>(
                     topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan)));
         }
