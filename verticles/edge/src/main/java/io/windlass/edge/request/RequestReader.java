@@ -116,11 +116,6 @@ public final class RequestReader {
             return new Read.Bad<>(parameters.get());
         }
         Optional<Malformed> members = members(body, this.body, raws);
-        if (members.isPresent()
-                && endpoint.method() == Endpoint.Method.PUT
-                && JsonReader.read(body) instanceof Read.Good<Map<String, Object>> object) {
-            members = membersBesidePath(object.value(), raws);
-        }
         if (members.isPresent()) {
             return new Read.Bad<>(members.get());
         }
@@ -151,16 +146,6 @@ public final class RequestReader {
         return members instanceof Read.Bad<Optional<String>> bad
                 ? Optional.of(bad.why())
                 : good(members).map(RequestReader::unknownField);
-    }
-
-    /** Takes a body that may repeat the path parameters, as the answer of a read does. */
-    private Optional<Malformed> membersBesidePath(Map<String, Object> members, Object[] raws) {
-        for (int i = 0; i < pathIndexes.length; i++) {
-            if (pathIndexes[i] >= 0) {
-                members.remove(names.get(i), raws[i]);
-            }
-        }
-        return body.take(members, raws).map(RequestReader::unknownField);
     }
 
     /** Parses a request whose body was already read as part of a larger message. */
