@@ -70,6 +70,8 @@ queue:
   port: 0           # the Kafka protocol, usually 9092, with the host and TLS of http; 0: disabled
   advertised: ""    # the advertised listener, host:port, of this node in a container or behind NAT
   backend: embedded # kafka: the HTTP API serves the topics of kafka.servers
+  transaction:
+    seconds: 900    # the longest transaction.timeout.ms of a producer, as transaction.max.timeout.ms in Kafka
 
 kafka:              # an external Kafka, which gets every leaderboard score at least once
   servers: ""       # bootstrap servers, host:port separated by commas; empty: disabled

@@ -127,8 +127,11 @@ public record NodeConfig(
 
     private static Optional<WireSettings> queue(Settings settings, HttpSettings http) {
         return address(settings, Setting.QUEUE_PORT, http)
-                .map(one ->
-                        new WireSettings(one, http.tls(), http.sizes().bounds().leavingReserve()));
+                .map(one -> new WireSettings(
+                        one,
+                        http.tls(),
+                        http.sizes().bounds().leavingReserve(),
+                        1_000 * settings.number(Setting.QUEUE_TRANSACTION_SECONDS, 1, Integer.MAX_VALUE / 1_000)));
     }
 
     /** The address of a port that is off unless it is set. */

@@ -35,6 +35,7 @@ public enum Setting {
     RESP_PORT("0"),
     QUEUE_PORT("0"),
     QUEUE_ADVERTISED(""),
+    QUEUE_TRANSACTION_SECONDS("900"),
     QUEUE_BACKEND("embedded"),
     KAFKA_SERVERS(""),
     KAFKA_TOPIC("windlass-events"),

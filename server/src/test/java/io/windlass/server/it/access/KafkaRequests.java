@@ -202,7 +202,8 @@ public final class KafkaRequests {
         }
     }
 
-    private static AbstractResponse send(Socket socket, ApiMessage data, int version) throws IOException {
+    /** Sends a request and waits for its answer. */
+    public static AbstractResponse send(Socket socket, ApiMessage data, int version) throws IOException {
         RequestHeader header = new RequestHeader(ApiKeys.forId(data.apiKey()), (short) version, "test", 1);
         ByteBuffer request = RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version);
         socket.getOutputStream()

@@ -7,6 +7,7 @@ import java.util.List;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 
 /** The requests of transactions among the {@link KafkaRequests}. */
 final class KafkaTransactionRequests {
@@ -35,7 +37,15 @@ final class KafkaTransactionRequests {
                 .setTransactionalId(NAME)
                 .setGroupId(NAME)
                 .setTopics(List.of(topic));
+        var producers =
+                new DescribeProducersRequestData.TopicRequest().setName(NAME).setPartitionIndexes(List.of(0));
+        var marker = new WriteTxnMarkersRequestData.WritableTxnMarker()
+                .setTopics(List.of(new WriteTxnMarkersRequestData.WritableTxnMarkerTopic()
+                        .setName(NAME)
+                        .setPartitionIndexes(List.of(0))));
         return List.of(
+                needing("read", new DescribeProducersRequestData().setTopics(List.of(producers)), 0),
+                needing("operate", new WriteTxnMarkersRequestData().setMarkers(List.of(marker)), 1),
                 needing("write", begin, 1),
                 needing("write", partitions, 1),
                 needing("write", group, 1),

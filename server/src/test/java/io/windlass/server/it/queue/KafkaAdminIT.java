@@ -103,7 +103,7 @@ class KafkaAdminIT {
     @CsvSource({
         "compression.type, gzip, producer",
         "min.insync.replicas, 2, 1",
-        "max.message.bytes, 50000000, 1114112",
+        "max.message.bytes, 50000000, 16777216",
         "remote.storage.enable, true, false",
         "local.retention.ms, 1000, -2",
         "message.timestamp.after.max.ms, 1000, 9223372036854775807",

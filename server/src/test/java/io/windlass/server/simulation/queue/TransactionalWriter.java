@@ -9,7 +9,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.TopicCatalog;
-import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.Transactor;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Violation;
@@ -79,15 +78,12 @@ final class TransactionalWriter {
 
     /** An attempt that was given up can still come, and fence the one that was answered. */
     private void restart() {
-        run(
-                broker.transactions()
-                        .init(new Transactor(0, "writer", -1, -1), TransactionCoordinator.TIMEOUT_MILLIS_MAX),
-                answer -> {
-                    session = new Transactor(
-                            0, "writer", AnswerNumbers.of(answer, "producer"), (int) AnswerNumbers.of(answer, "epoch"));
-                    sequence = 0;
-                    next();
-                });
+        run(broker.transactions().init(new Transactor(0, "writer", -1, -1), 900_000), answer -> {
+            session = new Transactor(
+                    0, "writer", AnswerNumbers.of(answer, "producer"), (int) AnswerNumbers.of(answer, "epoch"));
+            sequence = 0;
+            next();
+        });
     }
 
     private void next() {

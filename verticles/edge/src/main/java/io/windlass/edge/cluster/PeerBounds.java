@@ -11,8 +11,8 @@ import io.windlass.kernel.ports.ReplicaLink;
  * @param timeoutMillis the leader timeout
  */
 public record PeerBounds(int messageBytesMax, long waitingBytesMax, int callsMax, int timeoutMillis) {
-    /** The defaults: a message may be twice the largest Raft append. */
-    public static final PeerBounds USUAL = new PeerBounds(16 << 20, 64L << 20, 65_536, ReplicaLink.TIMEOUT_MILLIS);
+    /** The defaults: a message may be twice the largest Raft append, or hold the queue's largest batch. */
+    public static final PeerBounds USUAL = new PeerBounds(17 << 20, 64L << 20, 65_536, ReplicaLink.TIMEOUT_MILLIS);
 
     /** A copy with another leader timeout. */
     public PeerBounds withTimeout(int millis) {

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Checks compressed batches on the workers that all connections share. A connection has one short
+ * Checks compressed and large batches on the workers that all connections share. A connection has one short
  * turn at a time, so that a producer of huge batches delays others by one batch at most. Used on
  * one event loop.
  */
 final class BatchChecks {
     private static final long TURN_NANOS = 2_000_000;
     private static final int PROCESSORS_PER_WORKER = 4;
+    private static final int LOOP_BYTES_MAX = 2 << 20;
 
     /** The place of the byte with the codec in a record batch, and its bits there. */
     private static final int CODEC_AT = 22;
@@ -26,8 +27,9 @@ final class BatchChecks {
 
     private WorkerExecutor workers;
 
-    static boolean isCompressed(ByteBuffer batch) {
-        return batch.remaining() > CODEC_AT && (batch.get(batch.position() + CODEC_AT) & CODEC_BITS) != 0;
+    static boolean isCostly(ByteBuffer batch) {
+        return batch.remaining() > LOOP_BYTES_MAX
+                || (batch.remaining() > CODEC_AT && (batch.get(batch.position() + CODEC_AT) & CODEC_BITS) != 0);
     }
 
     /** Runs the checks in order; completes on this event loop with their results. */

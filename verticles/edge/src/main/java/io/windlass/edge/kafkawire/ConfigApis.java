@@ -65,7 +65,7 @@ record ConfigApis<S>(Desk<S> desk) {
             }
             all = ShownConfig.ofTopic(desk.broker(), topics.get(name));
         } else if (resource.resourceType() == ConfigResource.Type.BROKER.id() && !name.isEmpty()) {
-            all = ShownConfig.ofBroker(desk.broker(), name, new Replication(desk.reachable(call)));
+            all = ShownConfig.ofBroker(desk, name, new Replication(desk.reachable(call)));
         }
         List<String> wanted = resource.configurationKeys();
         return result.setConfigs(all.stream()

@@ -28,7 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
  * @param broker its broker operations
  * @param service executes the requests
  */
-record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service, WireNodes nodes) {
+record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service, WireNodes nodes, int transactionMillisMax) {
     /** The answer of a plan, with the last list that it gave to its receiver; empty if it gave none. */
     record Collected<T>(Answer answer, List<T> items) {}
 

@@ -1,6 +1,7 @@
 package io.windlass.edge.kafkawire;
 
 import io.netty.buffer.ByteBuf;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -11,8 +12,8 @@ import org.apache.kafka.common.protocol.Errors;
  * Used on the socket's event loop.
  */
 final class FrameBuffer {
-    /** Kafka's producers send at most 1 MiB by default. */
-    static final int BYTES_MAX = 8 << 20;
+    /** The largest batch, with room for the rest of its request. */
+    static final int BYTES_MAX = Unpacker.BYTES_MAX + (1 << 20);
 
     /** The initial buffer size, so that announcing a large request does not allocate it. */
     private static final int FIRST_BYTES = 64 << 10;

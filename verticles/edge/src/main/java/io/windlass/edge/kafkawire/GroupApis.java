@@ -70,7 +70,8 @@ record GroupApis<S>(Desk<S> desk) {
         return new DescribeGroupsResponseData.DescribedGroupMember()
                 .setMemberId(member.id())
                 .setGroupInstanceId(ReaderGroups.instance(member.id()).orElse(null))
-                .setClientId(member.client())
+                .setClientId(ReaderGroups.clientId(member.client()))
+                .setClientHost(ReaderGroups.host(member.client()))
                 .setMemberMetadata(Utils.toArray(member.metadata()))
                 .setMemberAssignment(Utils.toArray(member.assignment()));
     }

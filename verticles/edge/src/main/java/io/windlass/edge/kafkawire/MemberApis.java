@@ -48,7 +48,7 @@ record MemberApis<S>(Desk<S> desk) {
         ReaderGroups.Joining joining = new ReaderGroups.Joining(
                 member,
                 isNew,
-                named,
+                ReaderGroups.clientAt(named, call.session().client()),
                 Math.max(1, Math.min(asked.sessionTimeoutMs(), SESSION_MILLIS_MAX)),
                 Math.max(1, rebalance),
                 asked.protocolType().isEmpty() ? ReaderGroups.CONSUMER : asked.protocolType(),

@@ -78,10 +78,7 @@ final class PiecedResponse extends ByteBufferAccessor {
     @Override
     public void writeRecords(BaseRecords records) {
         cut();
-        // The refusal of a whole fetch has Kafka's own empty records.
-        if (records instanceof Batches batches) {
-            pieces.addAll(batches.pieces);
-        }
+        pieces.addAll(((Batches) records).pieces);
     }
 
     private void cut() {

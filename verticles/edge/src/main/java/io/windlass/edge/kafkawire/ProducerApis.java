@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.Transactor;
 import java.util.List;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -33,7 +32,7 @@ record ProducerApis<S>(Desk<S> desk) {
         }
         Transactor asker = Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         int timeout = asked.transactionTimeoutMs();
-        if (timeout <= 0 || timeout > TransactionCoordinator.TIMEOUT_MILLIS_MAX) {
+        if (timeout <= 0 || timeout > desk.transactionMillisMax()) {
             throw Errors.INVALID_TRANSACTION_TIMEOUT.exception();
         }
         return desk.run(desk.broker().transactions().init(asker, timeout)).map(answer -> initialized(call, answer));

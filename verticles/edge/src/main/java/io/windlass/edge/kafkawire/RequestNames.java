@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
-import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 
 /**
  * The topics and groups that a request names. One that is not listed here names none, so a key with
@@ -26,7 +27,12 @@ final class RequestNames {
 
     static Stream<String> topics(WireCall call) {
         return switch (call.key()) {
-            case FETCH -> call.data(FetchRequestData.class).topics().stream().map(one -> one.topic());
+            case DESCRIBE_PRODUCERS ->
+                call.data(DescribeProducersRequestData.class).topics().stream().map(one -> one.name());
+            case WRITE_TXN_MARKERS ->
+                call.data(WriteTxnMarkersRequestData.class).markers().stream()
+                        .flatMap(one -> one.topics().stream())
+                        .map(one -> one.name());
             case TXN_OFFSET_COMMIT ->
                 call.data(TxnOffsetCommitRequestData.class).topics().stream().map(one -> one.name());
             case LIST_OFFSETS ->

@@ -46,7 +46,7 @@ public record SharedWire(
 
     /** Creates one server of the Kafka protocol; one of {@code features} has the topics. */
     public PortVerticle<?> server(WireSettings settings, List<Feature<?>> features, RunService service) {
-        WireApis apis = WireApis.of(features, service, nodes);
+        WireApis apis = WireApis.of(features, service, nodes, settings.transactionMillisMax());
         return new PortVerticle<>(
                 new ClientPort<>(
                         connections,

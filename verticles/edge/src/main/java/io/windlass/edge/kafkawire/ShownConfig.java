@@ -36,9 +36,9 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
                 .toList();
     }
 
-    static List<ShownConfig> ofBroker(TopicCatalog<?> catalog, String broker, Replication replication) {
+    static List<ShownConfig> ofBroker(Desk<?> desk, String broker, Replication replication) {
         return Stream.concat(
-                        catalog.settings().stream()
+                        desk.broker().settings().stream()
                                 .filter(one -> BROKER_NAMES.containsKey(one.name()))
                                 .map(one -> fixed(BROKER_NAMES.get(one.name()), one.usual(), one.type(), one.about())),
                         Stream.of(
@@ -64,6 +64,11 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
                                         "BOOLEAN",
                                         "It needs a key with queue:operate."),
                                 fixed("delete.topic.enable", true, "BOOLEAN", "Topics can be deleted."),
+                                fixed(
+                                        "transaction.max.timeout.ms",
+                                        desk.transactionMillisMax(),
+                                        "INT",
+                                        "The setting queue.transaction.seconds."),
                                 fixed(
                                         "socket.request.max.bytes",
                                         FrameBuffer.BYTES_MAX,

@@ -22,6 +22,7 @@ final class WireAccess {
     /** Requests that name nothing, or whose handlers check each name. */
     private static final Set<ApiKeys> WITH_ANY_PREFIX = Set.of(
             ApiKeys.PRODUCE,
+            ApiKeys.FETCH,
             ApiKeys.INIT_PRODUCER_ID,
             ApiKeys.ADD_PARTITIONS_TO_TXN,
             ApiKeys.ADD_OFFSETS_TO_TXN,

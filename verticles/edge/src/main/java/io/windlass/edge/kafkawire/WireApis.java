@@ -1,5 +1,6 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Vertx;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.RunService;
 import java.nio.ByteBuffer;
@@ -21,12 +22,16 @@ import org.apache.kafka.common.requests.RequestHeader;
 /** The table of supported requests and their handlers. */
 final class WireApis {
     private static final int VERSION_AT = 2;
+    private static final long SWEEP_MILLIS = 60_000;
 
     private final Map<ApiKeys, WireApi> all = new EnumMap<>(ApiKeys.class);
     private final MessageApis<?> messages;
     private final RefusedVersions refused = new RefusedVersions();
+    private final Runnable sweep;
+    private boolean isSweeping;
 
-    private WireApis(MessageApis<?> messages, Stream<WireApi> apis) {
+    private WireApis(MessageApis<?> messages, Runnable sweep, Stream<WireApi> apis) {
+        this.sweep = sweep;
         this.messages = messages;
         apis.forEach(api -> all.put(api.key(), api));
         all.put(
@@ -35,25 +40,28 @@ final class WireApis {
     }
 
     /** Finds the APIs of the feature that has topics. */
-    static WireApis of(List<Feature<?>> features, RunService service, WireNodes nodes) {
+    static WireApis of(List<Feature<?>> features, RunService service, WireNodes nodes, int transactionMillisMax) {
         Feature<?> feature = features.stream()
                 .filter(one -> one.broker(service).isPresent())
                 .findFirst()
                 .orElseThrow();
-        return of(feature, service, nodes);
+        return of(feature, service, nodes, transactionMillisMax);
     }
 
-    private static <S> WireApis of(Feature<S> feature, RunService service, WireNodes nodes) {
-        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service, nodes);
+    private static <S> WireApis of(Feature<S> feature, RunService service, WireNodes nodes, int transactionMillisMax) {
+        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service, nodes, transactionMillisMax);
         MessageApis<S> messages = new MessageApis<>(desk);
         return new WireApis(
                 messages,
+                () -> service.run(feature, desk.broker().transactions().abortOrphans(), reply -> {}),
                 Stream.of(
                                 SaslApis.all(),
                                 new TopicApis<>(desk).all(),
                                 new ClusterApis<>(desk).all(),
                                 new MetadataApis<>(desk).all(),
                                 messages.all(),
+                                new FetchApis<>(desk).all(),
+                                new ProducerAdminApis<>(desk).all(),
                                 new ProducerApis<>(desk).all(),
                                 new TransactionApis<>(desk).all(),
                                 new TransactionListApis<>(desk).all(),
@@ -90,6 +98,14 @@ final class WireApis {
                 ? parsed(() -> AbstractRequest.parseRequest(api.key(), version, frame).request)
                 : new ApiVersionsRequest.Builder().build((short) 0);
         return new WireCall(session, header, request, onAnswer);
+    }
+
+    /** From its first client on, an event loop looks for transactions that no coordinator knows. */
+    void startSweeps() {
+        if (!isSweeping) {
+            isSweeping = true;
+            Vertx.currentContext().owner().setPeriodic(SWEEP_MILLIS, timer -> sweep.run());
+        }
     }
 
     /** Serves one request, or several of {@code Produce}. */

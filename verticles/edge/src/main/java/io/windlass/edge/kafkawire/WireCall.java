@@ -10,13 +10,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 
@@ -102,13 +101,11 @@ final class WireCall {
     }
 
     private void refuse(ApiException why) {
-        AbstractResponse response = request.getErrorResponse(why);
-        if (response instanceof FetchResponse fetch) {
-            // librdkafka cannot parse null records, and repeats such a fetch without a pause.
-            fetch.data()
-                    .responses()
-                    .forEach(topic -> topic.partitions().forEach(part -> part.setRecords(MemoryRecords.EMPTY)));
+        if (request.data() instanceof FetchRequestData fetch) {
+            answer(FetchApis.refused(fetch, Errors.forException(why)));
+            return;
         }
+        AbstractResponse response = request.getErrorResponse(why);
         if (response == null) {
             end();
         } else {

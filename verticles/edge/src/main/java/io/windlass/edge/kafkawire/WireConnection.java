@@ -61,6 +61,7 @@ final class WireConnection implements ClientPort.Client {
             return;
         }
         socket.messageHandler(this::take);
+        apis.startSweeps();
         socket.exceptionHandler(trouble -> {});
     }
 

@@ -11,6 +11,7 @@ final class WireSession {
     private final Callers callers;
     private final Address reached;
     private final FetchWait fetchWait = new FetchWait();
+    private final TopicNames topicNames = new TopicNames();
     private final String client;
     private final FetchLeases leases;
     private Caller caller;
@@ -30,6 +31,15 @@ final class WireSession {
      */
     Address reached() {
         return reached;
+    }
+
+    /** The address of the client. */
+    String client() {
+        return client;
+    }
+
+    TopicNames topicNames() {
+        return topicNames;
     }
 
     FetchLeases leases() {

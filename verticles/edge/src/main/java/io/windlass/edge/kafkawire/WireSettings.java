@@ -11,7 +11,9 @@ import java.util.Optional;
  * @param address where to listen
  * @param tls the certificate, if the port speaks TLS and nothing else
  * @param connections how many may be open, together with those of other ports
+ * @param transactionMillisMax the longest time-out that a producer may ask for
  */
-public record WireSettings(Address address, Optional<TlsFiles> tls, ConnectionBounds connections) {
+public record WireSettings(
+        Address address, Optional<TlsFiles> tls, ConnectionBounds connections, int transactionMillisMax) {
     static final int PROTOCOL = 4;
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.queue;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.EndJoining;
 import io.windlass.features.queue.groups.ForgetLetters;
@@ -18,6 +19,7 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.Deliver;
+import io.windlass.features.queue.topics.ForgetFragments;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.RemoveOrphans;
@@ -26,6 +28,7 @@ import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.TurnIds;
+import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
 import io.windlass.kernel.feature.Causes;
@@ -39,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** The part of the queue's feature that its leader runs by itself. */
@@ -80,6 +84,11 @@ interface QueueDueWork extends Feature<Topics> {
                 .toList();
     }
 
+    @Override
+    default List<Command<Topics>> evictions(Topics committed, Deadlines deadlines, IntPredicate isShort) {
+        return EvictProducers.due(committed, deadlines, isShort);
+    }
+
     /** The trims that need the stored part of an index. */
     @Override
     default List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
@@ -104,6 +113,9 @@ interface QueueDueWork extends Feature<Topics> {
         forget(rows.sentIdsByEnd.due(deadlines, DUE_MAX), SentId::id, ForgetSentIds::new, due);
         Deadlines idle = deadlines.delayedBy(ForgetProducers.IDLE_NANOS);
         forget(rows.producersByUse.due(idle, DUE_MAX), Producer::id, ForgetProducers::new, due);
+        rows.largeBatches.sample(Hashes.mix(deadlines.nowNanos()), DUE_MAX).stream()
+                .filter(row -> row.isGone(rows, deadlines))
+                .forEach(row -> due.add(new ForgetFragments(row.id())));
     }
 
     /** Adds one command for the keys of all {@code expired} rows, if there are any. */

@@ -37,6 +37,7 @@ import io.windlass.features.queue.groups.Taken;
 import io.windlass.features.queue.outbox.OutboxCommand;
 import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
@@ -45,6 +46,7 @@ import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.Delivered;
+import io.windlass.features.queue.topics.ForgetFragments;
 import io.windlass.features.queue.topics.ForgetProducers;
 import io.windlass.features.queue.topics.ForgetSentIds;
 import io.windlass.features.queue.topics.IdsTurned;
@@ -72,6 +74,7 @@ import io.windlass.features.queue.topics.Trimmed;
 import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.features.queue.transactions.CoordinatorCommand;
 import io.windlass.features.queue.transactions.CoordinatorEvent;
+import io.windlass.features.queue.transactions.EvictProducers;
 import io.windlass.features.queue.transactions.ParticipantCommand;
 import io.windlass.features.queue.transactions.ParticipantEvent;
 import io.windlass.kernel.record.MessageTypes;
@@ -116,6 +119,9 @@ final class QueueMessages {
             CopyTopics.class,
             ConfirmCopies.class,
             Compact.class,
+            AppendFragment.class,
+            ForgetFragments.class,
+            EvictProducers.class,
             CoordinatorCommand.class,
             ParticipantCommand.class,
             OutboxCommand.class,
@@ -154,6 +160,9 @@ final class QueueMessages {
             TopicsCopied.class,
             CopiesConfirmed.class,
             Compacted.class,
+            AppendFragment.FragmentAppended.class,
+            ForgetFragments.FragmentsForgotten.class,
+            EvictProducers.ProducersEvicted.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,
             OutboxEvent.class,

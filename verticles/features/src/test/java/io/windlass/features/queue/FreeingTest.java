@@ -61,6 +61,7 @@ class FreeingTest {
                         "NumberProducer",
                         "ConfigureTopic",
                         "Compact",
+                        "AppendFragment",
                         "InitTransactions",
                         "ExtendTransaction",
                         "EnlistProducer",
@@ -77,6 +78,7 @@ class FreeingTest {
         return Stream.of(
                         "topics.",
                         "groups.",
+                        "transactions.",
                         "transactions.CoordinatorCommand$",
                         "outbox.OutboxCommand$",
                         "transactions.ParticipantCommand$")

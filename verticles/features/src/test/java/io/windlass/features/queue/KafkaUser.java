@@ -9,6 +9,7 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.BatchWriter;
 import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.batch.EmptyBatches;
 import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Topics;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -115,20 +117,30 @@ public final class KafkaUser {
             if (offset >= (isCommitted ? found.stableEnd() : found.end())) {
                 return messages.tailMap(first);
             }
-            long next = decode(found.batches(), unpacker, messages);
+            long next = decode(found.batches(), isCommitted ? found.aborted() : List.of(), unpacker, messages);
             assertTrue(next > offset, "a fetch from " + offset + " gets no further");
             offset = next;
         }
     }
 
     /** Adds the messages of a fetch, and returns the offset of the next one. */
-    public static long decode(List<ByteBuffer> pieces, Unpacker unpacker, Map<Long, String> messages) {
+    private static long decode(
+            List<ByteBuffer> pieces, List<Broker.Aborted> aborted, Unpacker unpacker, Map<Long, String> messages) {
         ByteBuffer all = Batches.joined(pieces);
         long next = -1;
+        List<Broker.Aborted> left = new ArrayList<>(aborted);
         for (int at = 0; at < all.limit(); at += 12 + all.getInt(at + 8)) {
             Batch batch = new Batch(all.slice(at, 12 + all.getInt(at + 8)));
             assertTrue(batch.baseOffset() >= next, "batches overlap");
             next = batch.baseOffset() + batch.offsets();
+            assertTrue(batch.count() > 0 || batch.size() == all.limit(), "an empty batch stands beside others");
+            Predicate<Broker.Aborted> hides =
+                    one -> one.producer() == batch.producer() && one.offset() <= batch.baseOffset();
+            if (EmptyBatches.isAbortMarker(batch)
+                    ? left.removeIf(hides)
+                    : left.stream().anyMatch(hides)) {
+                continue;
+            }
             try (RecordBatchReader records = new RecordBatchReader(batch, unpacker)) {
                 for (int i = 0; i < batch.count() && !Batches.isControl(batch); i++) {
                     records.next();

@@ -16,6 +16,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -122,6 +123,11 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
      * again before it has committed, and must detect that.
      */
     default List<Command<S>> due(S committed, Deadlines deadlines) {
+        return List.of();
+    }
+
+    /** The commands that drop idle rows of tenants that are short of memory. Asked like {@link #due} while any is. */
+    default List<Command<S>> evictions(S committed, Deadlines deadlines, IntPredicate isShort) {
         return List.of();
     }
 

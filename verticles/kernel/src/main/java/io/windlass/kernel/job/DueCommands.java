@@ -51,6 +51,11 @@ public final class DueCommands {
                 feature,
                 (rows, now) -> {
                     due.addAll(feature.read(rows, () -> feature.due(rows, deadlines.get())));
+                    partition
+                            .upkeep()
+                            .room()
+                            .shortOfMemory()
+                            .ifPresent(tenants -> due.addAll(feature.evictions(rows, deadlines.get(), tenants)));
                     reads.addAll(feature.dueFromLog(rows, deadlines.get()));
                     return new Finding.Found<>(NOTHING);
                 },

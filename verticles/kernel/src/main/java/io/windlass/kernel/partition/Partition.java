@@ -153,6 +153,11 @@ public final class Partition implements Consensus.Listener {
         return tables.cut();
     }
 
+    /** The upkeep of its memory and files. */
+    public Upkeep upkeep() {
+        return upkeep;
+    }
+
     /** The committed rows of a feature. */
     public <S> S committed(Feature<S> feature) {
         return hosts.of(feature).committed();

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * The rows of a {@link RecordTable} as one reader sees them, decided or committed. Used on the
@@ -201,5 +202,13 @@ public final class Records<K, R> {
         private R record(long[] words, int at) {
             return table.record(table.read(words, at), text -> NO_TEXT);
         }
+    }
+
+    /** Up to {@code limit} committed rows, from a place that {@code seed} chooses. */
+    public List<R> sample(long seed, int limit) {
+        long count = count();
+        return LongStream.range(0, Math.min(limit, count))
+                .mapToObj(i -> at((int) ((Math.floorMod(seed, count) + i) % count)))
+                .toList();
     }
 }

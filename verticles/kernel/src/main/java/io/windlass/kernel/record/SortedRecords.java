@@ -3,6 +3,7 @@ package io.windlass.kernel.record;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -49,6 +50,11 @@ public final class SortedRecords<R> implements RecordFollower<R> {
     /** The rows whose sort key is a time that is due, the oldest first. The next later one is a deadline. */
     public List<R> due(Deadlines deadlines, int limit) {
         return due(0, deadlines, limit);
+    }
+
+    /** The same for the rows that are wanted. It looks at no more than twenty times the limit. */
+    public List<R> due(Deadlines deadlines, int limit, Predicate<R> isWanted) {
+        return due(deadlines, 20 * limit).stream().filter(isWanted).limit(limit).toList();
     }
 
     /** The same without the rows before {@code from}. */

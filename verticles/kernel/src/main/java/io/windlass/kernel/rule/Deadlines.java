@@ -31,4 +31,9 @@ public record Deadlines(long nowNanos, LongConsumer timer) {
     public Deadlines delayedBy(long nanos) {
         return new Deadlines(nowNanos - nanos, time -> timer.accept(Math.min(time, Long.MAX_VALUE - nanos) + nanos));
     }
+
+    /** The view for times that become due {@code nanos} early. */
+    public Deadlines aheadBy(long nanos) {
+        return new Deadlines(nowNanos + nanos, time -> timer.accept(time - nanos));
+    }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.queue.batch;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
 
 /**
@@ -41,7 +42,7 @@ public record Batch(ByteBuffer bytes) {
     static final byte VERSION = 2;
     public static final long NO_PRODUCER = -1;
 
-    /** The maximum batch size, which fits comfortably into a log frame. */
+    /** The largest batch that is logged in one event. A larger one is logged as {@link Fragment}s and a stub. */
     public static final int BYTES_MAX = (1 << 20) + (1 << 16);
 
     private static final int CODEC = 7;
@@ -62,7 +63,7 @@ public record Batch(ByteBuffer bytes) {
     public boolean isSound() {
         int length = size();
         return length > HEAD
-                && length <= BYTES_MAX
+                && length <= Unpacker.BYTES_MAX
                 && bytes.getInt(LENGTH) == length - AFTER_LENGTH
                 && bytes.get(MAGIC) == VERSION
                 && (Short.toUnsignedInt(bytes.getShort(ATTRIBUTES)) & ~TRANSACTIONAL) <= ZSTANDARD
@@ -76,7 +77,7 @@ public record Batch(ByteBuffer bytes) {
     }
 
     /** Completes a batch with its length and its checksum. */
-    static Batch sealed(ByteBuffer bytes) {
+    public static Batch sealed(ByteBuffer bytes) {
         return new Batch(bytes.putInt(LENGTH, bytes.capacity() - AFTER_LENGTH).putInt(CRC, checksum(bytes)));
     }
 
@@ -86,6 +87,16 @@ public record Batch(ByteBuffer bytes) {
 
     public int size() {
         return bytes.capacity();
+    }
+
+    /** The size that consumers get, which for a stub includes its fragments. */
+    public int wholeSize() {
+        return bytes.getInt(LENGTH) + AFTER_LENGTH;
+    }
+
+    /** Whether it has only the header, and names the {@link Fragment}s with the records. */
+    public boolean isStub() {
+        return wholeSize() > size();
     }
 
     /** The number of its messages. */
@@ -114,8 +125,9 @@ public record Batch(ByteBuffer bytes) {
 
     /** Returns a copy whose messages have the timestamp {@code millis}. */
     public Batch withAppendTime(long millis) {
-        return sealed(copy().putShort(ATTRIBUTES, (short) (bytes.getShort(ATTRIBUTES) | APPEND_TIME))
-                .putLong(MAX_TIME, millis));
+        ByteBuffer stamped = copy().putShort(ATTRIBUTES, (short) (bytes.getShort(ATTRIBUTES) | APPEND_TIME))
+                .putLong(MAX_TIME, millis);
+        return new Batch(stamped.putInt(CRC, checksum(stamped)));
     }
 
     /** Notes in place whether all messages have keys, so that a rule need not decompress them. */

@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 
 /** Writes the batches that have no message for a reader. */
 public final class EmptyBatches {
+    private static final int MARKER_TYPE = Batch.HEAD + 8;
+
     private EmptyBatches() {}
 
     /** A batch without records, after which a consumer goes on at {@code end}. */
@@ -20,6 +22,11 @@ public final class EmptyBatches {
                 .putShort(Batch.ATTRIBUTES, (short) (Batch.TRANSACTIONAL | Batch.CONTROL))
                 .putInt(Batch.COUNT, 1)
                 .put(Batch.HEAD, record));
+    }
+
+    public static boolean isAbortMarker(Batch batch) {
+        return (batch.bytes().getShort(Batch.ATTRIBUTES) & Batch.CONTROL) != 0
+                && batch.bytes().get(MARKER_TYPE) == 0;
     }
 
     private static ByteBuffer head(int recordBytes, long timeMillis, long producer, int epoch) {

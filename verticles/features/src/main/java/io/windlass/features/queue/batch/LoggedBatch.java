@@ -33,7 +33,7 @@ public record LoggedBatch(long offset, Batch batch) {
 
     private ByteBuffer head(ByteBuffer target) {
         return target.putLong(0, offset)
-                .putInt(Batch.LENGTH, batch.size() - Batch.AFTER_LENGTH)
+                .putInt(Batch.LENGTH, batch.wholeSize() - Batch.AFTER_LENGTH)
                 .putInt(Batch.AFTER_LENGTH, 0);
     }
 }

@@ -65,7 +65,7 @@ public final class RecordBatchReader implements AutoCloseable {
      * @return the highest timestamp of the records
      */
     public static long check(Batch batch, Unpacker unpacker) throws BatchException {
-        int bytesMax = messageBytesMax(unpacker);
+        int bytesMax = batch.size() > Batch.BYTES_MAX ? Unpacker.BYTES_MAX : messageBytesMax(unpacker);
         long maxMillis = -1;
         try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker)) {
             for (int index = 0; index < batch.count(); index++) {

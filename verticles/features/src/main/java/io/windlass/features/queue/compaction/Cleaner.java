@@ -1,8 +1,10 @@
 package io.windlass.features.queue.compaction;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.BatchFilter;
+import io.windlass.features.queue.batch.Fragment;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Compaction;
@@ -10,14 +12,17 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,6 +64,16 @@ final class Cleaner implements LogJob<Topics> {
     private int restarts;
     private int work;
 
+    /** A chunk that waits until the fragments of its large batch are logged under {@link #fragmentsId}. */
+    private Optional<Compact> waiting = Optional.empty();
+
+    private final Deque<Fragment> fragments = new ArrayDeque<>();
+    private long fragmentsId;
+    private int largeBytes;
+
+    /** Proves that the format of the log has fragments. */
+    private boolean hasMetStub;
+
     /** Takes the memory of a pass over the messages that were appended by {@code oldNanos}. */
     Cleaner(Unpacker unpacker, Topics rows, TopicPartition lane, long oldNanos) {
         this.unpacker = unpacker;
@@ -84,7 +99,7 @@ final class Cleaner implements LogJob<Topics> {
 
     @Override
     public void close() {
-        unpacker.memory().release(heldBytes);
+        unpacker.memory().release(heldBytes + largeBytes);
     }
 
     @Override
@@ -126,6 +141,9 @@ final class Cleaner implements LogJob<Topics> {
     }
 
     private Optional<Step<Topics>> copying(Topics rows, TopicPartition lane, long nowNanos) {
+        if (waiting.isPresent()) {
+            return nextOfLarge(rows, waiting.get()).map(command -> log -> Optional.of(command));
+        }
         if (!rows.indexes.mergeableCompacted(lane).isEmpty()) {
             return Optional.of(log -> Optional.of(new StoreIndex(id)));
         }
@@ -165,12 +183,34 @@ final class Cleaner implements LogJob<Topics> {
         }
         chunk = Optional.empty();
         expectedCursor = next.get(0).offset();
-        return Optional.of(open.command(id, next.get(0), Math.min(mappedEnd, mapLimit), expectedCursor >= copyEnd()));
+        Compact command = open.command(id, next.get(0), Math.min(mappedEnd, mapLimit), expectedCursor >= copyEnd());
+        if (!hasMetStub || command.first().size() <= Batch.BYTES_MAX) {
+            return Optional.of(command);
+        }
+        waiting = Optional.of(command);
+        fragments.addAll(Fragment.of(command.first()));
+        fragmentsId = -nowNanos - expectedCursor;
+        return Optional.empty();
+    }
+
+    private Optional<Command<Topics>> nextOfLarge(Topics rows, Compact command) {
+        unpacker.memory().acquire(command.bytes() - largeBytes);
+        largeBytes = command.bytes();
+        if (!fragments.isEmpty()) {
+            return rows.numbered(id.topic())
+                    .map(topic -> new AppendFragment(topic.id(), id.partition(), fragmentsId, 0, fragments.remove()));
+        }
+        waiting = Optional.empty();
+        return rows.largeBatches
+                .find(fragmentsId)
+                .map(row -> command.withFirst(
+                        Fragment.stub(command.first(), row.id(), row.events().last())));
     }
 
     /** Adds what stays of a batch to the chunk. Markers and aborted batches never stay. */
     private void clean(QueueLog log, BatchLocation place, Chunk open, long nowNanos) {
         LoggedBatch logged = log.batch(place);
+        hasMetStub |= log.stored(place).batch().isStub();
         long cleanedAt = log.event(place.sequence()) instanceof Compacted earlier
                 ? earlier.cause().pieces().get(place.part()).cleanedAtNanos()
                 : 0;

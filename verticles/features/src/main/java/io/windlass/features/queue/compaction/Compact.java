@@ -3,12 +3,15 @@ package io.windlass.features.queue.compaction;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.Compactions;
+import io.windlass.features.queue.state.LargeBatch;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,6 +33,17 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
         }
     }
 
+    /** The first batch, which alone can be a large one. */
+    Batch first() {
+        return pieces.get(0).batch;
+    }
+
+    Compact withFirst(Batch stub) {
+        List<Piece> all = new ArrayList<>(pieces);
+        all.set(0, new Piece(all.get(0).appendedAtNanos, all.get(0).cleanedAtNanos, stub));
+        return new Compact(lane, extent, all);
+    }
+
     @Override
     public int bytes() {
         return pieces.stream()
@@ -45,6 +59,9 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
+        if (LargeBatch.isIncomplete(state, lane, first())) {
+            return Outcome.answered(AppendFragment.INTERRUPTED);
+        }
         boolean isNext = state.lane(lane)
                 .filter(found -> state.configs.of(lane.topic()).isCompacted())
                 .filter(found -> state.compactions.of(found).cursor(found) == extent.from())

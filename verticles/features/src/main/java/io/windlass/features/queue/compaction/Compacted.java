@@ -1,6 +1,7 @@
 package io.windlass.features.queue.compaction;
 
 import io.windlass.features.queue.batch.LoggedBatch;
+import io.windlass.features.queue.state.LargeBatch;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.BatchLocation;
@@ -19,6 +20,7 @@ public record Compacted(Compact cause) implements BatchEvent {
     public void evolve(Topics state, Moment moment) {
         state.compactions.add(
                 state.lane(cause.lane()).orElseThrow(), cause.extent(), places(moment.sequence()), moment);
+        LargeBatch.attach(state, cause.first(), cause.first().baseOffset(), moment);
     }
 
     /** A gap belongs to the batch after it, so that a read from any offset gets further. */
@@ -28,7 +30,7 @@ public record Compacted(Compact cause) implements BatchEvent {
         long offset = cause.extent().from();
         for (Compact.Piece piece : cause.pieces()) {
             places.add(new BatchLocation(
-                    offset, sequence, places.size(), piece.batch().size(), piece.appendedAtNanos()));
+                    offset, sequence, places.size(), piece.batch().wholeSize(), piece.appendedAtNanos()));
             offset = piece.logged().end();
         }
         return places;

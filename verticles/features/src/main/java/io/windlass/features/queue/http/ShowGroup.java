@@ -11,6 +11,7 @@ import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.ReaderGroups;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class ShowGroup {
         part.lanes.forEach(lane -> owners.putIfAbsent(lane, Optional.empty()));
         for (GroupMember member : part.members) {
             String name = member.id().member();
-            members.add(new GroupState.Reader(name, member.client()));
+            members.add(new GroupState.Reader(name, ReaderGroups.clientId(member.client())));
             Assignment.assigned(member.assignment())
                     .all()
                     .forEach(lane -> owners.put(

@@ -23,9 +23,11 @@ import io.windlass.kernel.spi.queue.Broker;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,9 +39,6 @@ import java.util.function.Function;
 final class FetchBatches {
     /** Bounds the time that one fetch takes from the partition's loop and from the log's reader. */
     private static final int BATCHES_MAX = 4_096;
-
-    /** A smaller batch is copied, since each piece of an answer has its own cost. */
-    private static final int SHARED_BYTES_MIN = 1 << 10;
 
     private final int tenant;
     private final List<Broker.Wanted> wanted;
@@ -84,12 +83,20 @@ final class FetchBatches {
     }
 
     /** A batch of the log, and its part of the answer. */
-    private record Load(BatchLocation place, List<ByteBuffer> pieces) {}
+    private static final class Load {
+        private final BatchLocation place;
+        private List<ByteBuffer> pieces = List.of();
+        private long abortedProducer = Batch.NO_PRODUCER;
+
+        Load(BatchLocation place) {
+            this.place = place;
+        }
+    }
 
     /** The batches for one wanted partition. */
     private static final class Choice {
         private final Broker.Wanted wanted;
-        private final List<BatchLocation> places = new ArrayList<>();
+        private final List<Load> loads = new ArrayList<>();
         private Optional<QueueRejection> refusal = Optional.empty();
         private Optional<LaneIndex> index = Optional.empty();
         private boolean hasMore;
@@ -153,12 +160,12 @@ final class FetchBatches {
         choices.forEach(choice -> choose(choice, QueueLog.NO_NODES));
         boolean isWaiting = limits.waitNanos() > 0
                 && bytes < limits.bytesMin()
+                && (bytes > 0 || batches == 0)
                 && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
         if (!isWaiting && batches > 0) {
             return QueueLog.trace(this::load);
         }
-        onFound.accept(new Part(
-                choices.stream().map(choice -> found(choice, List.of())).toList(), bytes > 0));
+        onFound.accept(new Part(choices.stream().map(FetchBatches::found).toList(), bytes > 0));
         List<TopicPartition.Id> lanes =
                 indexes.stream().map(index -> index.lane().id()).toList();
         return isWaiting
@@ -200,64 +207,62 @@ final class FetchBatches {
                 choice.hasMore = false;
                 return false;
             }
-            int after = bytes + (isHidden(place) ? Batch.HEAD : place.bytes());
+            int after = bytes + (isEmpty(place) ? 0 : place.bytes());
             boolean fits = after <= limits.bytesMax()
                     && after - before <= choice.wanted.bytesMax()
-                    && (bytes == before || after - before <= share)
-                    && batches < BATCHES_MAX;
-            if (!fits && bytes > 0) {
+                    && (bytes == before || after - before <= share);
+            if (batches >= BATCHES_MAX || (!fits && bytes > 0)) {
                 choice.hasMore = true;
                 return false;
             }
             bytes = after;
             batches++;
-            return choice.places.add(place);
+            // Some clients fail on an empty batch beside others. Alone, it takes a consumer past a gap.
+            if (choice.loads.size() == 1 && isEmpty(choice.loads.get(0).place)) {
+                choice.loads.clear();
+            }
+            if (choice.loads.isEmpty() || !isEmpty(place)) {
+                choice.loads.add(new Load(place));
+            }
+            return true;
         });
     }
 
-    private boolean isHidden(BatchLocation place) {
-        return limits.isCommitted() && place.isAborted();
+    private boolean isEmpty(BatchLocation place) {
+        return place.bytes() == Batch.HEAD || (place.isAborted() && limits.isCommitted() && !limits.listsAborted());
     }
 
     private Function<Topics, Finding<Topics>> load(QueueLog log) {
         QueueLog borrowed = log.borrowing(lease);
-        List<List<Load>> reads = choices.stream().map(this::reads).toList();
-        reads.stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparingLong(read -> read.place.sequence()))
-                .forEach(read -> read.pieces.addAll(pieces(read.place, borrowed)));
-        List<Broker.Found> found = new ArrayList<>();
-        for (List<Load> some : reads) {
-            found.add(found(
-                    choices.get(found.size()),
-                    some.stream().flatMap(read -> read.pieces.stream()).toList()));
+        List<Load> all = new ArrayList<>(batches);
+        choices.forEach(choice -> all.addAll(choice.loads));
+        all.sort(Comparator.comparingLong(load -> load.place.sequence()));
+        for (Load load : all) {
+            LoggedBatch stored = borrowed.stored(load.place);
+            if (load.place.isAborted() || EmptyBatches.isAbortMarker(stored.batch())) {
+                load.abortedProducer = stored.batch().producer();
+            }
+            load.pieces = isEmpty(load.place)
+                    ? List.of(EmptyBatches.until(stored.end()).bytes())
+                    : borrowed.pieces(stored);
         }
-        return rows -> Lookup.done(onFound, new Part(found, false));
+        Part part = new Part(choices.stream().map(FetchBatches::found).toList(), false);
+        return rows -> Lookup.done(onFound, part);
     }
 
-    /**
-     * Aborted batches are left out, so a consumer needs no list of their transactions. If the last
-     * one is, an empty batch takes the consumer past it.
-     */
-    private List<Load> reads(Choice choice) {
-        List<Load> reads = new ArrayList<>();
-        for (int i = 0; i < choice.places.size(); i++) {
-            if (!isHidden(choice.places.get(i)) || i == choice.places.size() - 1) {
-                reads.add(new Load(choice.places.get(i), new ArrayList<>(2)));
+    private static Broker.Found found(Choice choice) {
+        List<ByteBuffer> batches = new ArrayList<>(2 * choice.loads.size());
+        List<Broker.Aborted> aborted = new ArrayList<>();
+        Set<Long> listed = new HashSet<>();
+        for (Load load : choice.loads) {
+            batches.addAll(load.pieces);
+            if (load.abortedProducer != Batch.NO_PRODUCER && listed.add(load.abortedProducer)) {
+                aborted.add(new Broker.Aborted(load.abortedProducer, load.place.offset()));
+            }
+            if (load.place.tag() == BatchLocation.MARKER) {
+                listed.remove(load.abortedProducer);
             }
         }
-        return reads;
-    }
-
-    private List<ByteBuffer> pieces(BatchLocation place, QueueLog log) {
-        LoggedBatch logged = log.batch(place);
-        if (isHidden(place)) {
-            return List.of(EmptyBatches.until(logged.end()).bytes());
-        }
-        return logged.batch().size() < SHARED_BYTES_MIN ? List.of(logged.copy().bytes()) : logged.pieces(log::share);
-    }
-
-    private static Broker.Found found(Choice choice, List<ByteBuffer> batches) {
         Optional<TopicPartition> lane = choice.index.map(LaneIndex::lane);
         return new Broker.Found(
                 choice.wanted,
@@ -266,6 +271,7 @@ final class FetchBatches {
                 lane.map(TopicPartition::end).orElse(-1L),
                 choice.index.map(LaneIndex::stableEnd).orElse(-1L),
                 batches,
-                choice.hasMore);
+                choice.hasMore,
+                aborted);
     }
 }

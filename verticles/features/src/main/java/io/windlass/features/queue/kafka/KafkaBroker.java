@@ -6,6 +6,7 @@ import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Malformed;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Topics as Kafka's clients see them. */
 public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
@@ -41,11 +43,11 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     @Override
     public Read<Verb.Intent<Topics>> append(int tenant, NamedPartition lane, ByteBuffer batch) {
         Batch sent = new Batch(batch.slice());
-        if (sent.size() > Batch.BYTES_MAX) {
+        if (sent.size() > Unpacker.BYTES_MAX) {
             return Read.bad(
                     Malformed.COMMAND_TOO_LARGE,
                     "",
-                    "the batch has " + sent.size() + " bytes, at most " + Batch.BYTES_MAX + " fit");
+                    "the batch has " + sent.size() + " bytes, at most " + Unpacker.BYTES_MAX + " fit");
         }
         if (!sent.isSound()) {
             return Read.bad(BatchException.UNSOUND, "", "the bytes are not a record batch of version 2");
@@ -55,9 +57,18 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
         } catch (BatchException unreadable) {
             return new Read.Bad<>(unreadable.refusal());
         }
-        Send.Part part = new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), sent);
         Topic.Id topic = new Topic.Id(tenant, lane.topic());
-        return Read.good(new Verb.Intent<>(route(tenant, lane), new Send(topic, List.of(part))));
+        Function<Batch, Verb.Intent<Topics>> send = stored -> new Verb.Intent<>(
+                route(tenant, lane),
+                new Send(topic, List.of(new Send.Part(lane.partition(), Optional.empty(), 0, List.of(), stored))));
+        Verb.Intent<Topics> whole = send.apply(sent);
+        if (sent.size() <= Batch.BYTES_MAX) {
+            return Read.good(whole);
+        }
+        Plan<Topics> plan = count -> AppendFragment.all(route(tenant, lane), topic, lane.partition(), sent)
+                .then(stub -> Plan.submit(send.apply(stub)));
+        return Read.good(
+                new Verb.Intent<>(whole.route(), whole.command(), Optional.empty(), Optional.of(first -> plan)));
     }
 
     @Override

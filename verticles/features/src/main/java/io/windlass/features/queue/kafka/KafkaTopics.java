@@ -77,7 +77,8 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
                 wanted.partitions(),
                 Optional.empty(),
                 wanted.edits().stream()
-                        .filter(edit -> wanted.mode() != Mode.CREATE || !TopicSetting.isIgnoredAtCreation(edit))
+                        .flatMap(edit ->
+                                wanted.mode() == Mode.CREATE ? TopicSetting.atCreation(edit).stream() : Stream.of(edit))
                         .toList());
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spreads);
     }

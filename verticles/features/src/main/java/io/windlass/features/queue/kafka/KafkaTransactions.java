@@ -6,6 +6,8 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.Transaction;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.BatchLocation;
+import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.transactions.Aborts;
 import io.windlass.features.queue.transactions.CoordinatorCommand;
 import io.windlass.features.queue.transactions.TransactionPlans;
 import io.windlass.kernel.answer.Answer;
@@ -16,9 +18,12 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.TransactionCoordinator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Transactions as Kafka's clients see them. */
@@ -138,6 +143,43 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
         return count -> logs(tenant, count)
                 .readAll(new FindWritten(new Enlistment.Id(tenant, producer)))
                 .then(found -> tell(receiver, found));
+    }
+
+    private record FindProducers(int tenant, List<Broker.NamedPartition> lanes)
+            implements RowLookup<Topics, List<ProducerState>> {
+        @Override
+        public List<ProducerState> read(Topics rows, Moment now) {
+            Map<TopicPartition.Id, Broker.NamedPartition> names = new HashMap<>();
+            lanes.forEach(name -> rows.lane(tenant, name).ifPresent(lane -> names.put(lane.id(), name)));
+            return IntStream.range(0, names.isEmpty() ? 0 : (int) rows.producers.count())
+                    .mapToObj(rows.producers::at)
+                    .filter(row -> names.containsKey(row.id().lane()))
+                    .map(row -> new ProducerState(
+                            names.get(row.id().lane()),
+                            row.id().producer(),
+                            row.epoch(),
+                            row.lastNumber(),
+                            row.usedAtNanos() / BatchLocation.NANOS_PER_MILLI,
+                            rows.transactions.firstOpen(row.id()).orElse(-1L)))
+                    .toList();
+        }
+    }
+
+    @Override
+    public Plan<Topics> producers(
+            int tenant, List<Broker.NamedPartition> lanes, Consumer<List<ProducerState>> receiver) {
+        return count -> Plan.readAll(count, new FindProducers(tenant, lanes)).then(found -> tell(receiver, found));
+    }
+
+    @Override
+    public Plan<Topics> abort(int tenant, long producer, int epoch) {
+        return count -> Aborts.ofProducer(
+                logs(tenant, count), new Transaction.Session(producer, epoch), broker.numberProducer(tenant));
+    }
+
+    @Override
+    public Plan<Topics> abortOrphans() {
+        return count -> Aborts.ofOrphans(count).map(aborted -> Plan.OK);
     }
 
     private static <T> Step<Topics, Answer> tell(Consumer<List<T>> receiver, List<List<T>> parts) {

@@ -34,7 +34,7 @@ public record Enlistment(
     /** The most offsets that a transaction commits in one log. */
     public static final int OFFSETS_MAX = 1_000;
 
-    private static final long IDLE_NANOS = 86_400_000_000_000L;
+    public static final long IDLE_NANOS = 86_400_000_000_000L;
     private static final long OPEN = Long.MAX_VALUE;
 
     /** Identifies a producer. */

@@ -2,6 +2,7 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,11 @@ public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos
     private static final int BATCHES_MAX = 5;
 
     /** Identifies a producer in one partition. */
-    public record Id(int topic, int partition, long producer) {}
+    public record Id(int topic, int partition, long producer) {
+        public TopicPartition.Id lane() {
+            return new TopicPartition.Id(topic, partition);
+        }
+    }
 
     /** A batch's first and last sequence number and its base offset. */
     record Counted(int first, int last, long offset) {}
@@ -51,8 +56,13 @@ public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos
         if (batch.producerEpoch() < epoch) {
             return Optional.of(QueueRejection.PRODUCER_FENCED);
         }
-        int last = batches.get(batches.size() - 1).last;
+        int last = lastNumber();
         int expected = batch.producerEpoch() > epoch || last == Integer.MAX_VALUE ? 0 : last + 1;
         return batch.firstNumber() == expected ? Optional.empty() : Optional.of(QueueRejection.MESSAGES_MISSING);
+    }
+
+    /** The sequence number of its last message. */
+    public int lastNumber() {
+        return batches.get(batches.size() - 1).last;
     }
 }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -23,6 +24,7 @@ public final class RetainedMessages {
     private final Map<Topic.Id, Integer> numbers = new HashMap<>();
     private final Map<TopicPartition.Id, Retained> lanes = new HashMap<>();
     private final Set<Delayed.Id> delayed = new HashSet<>();
+    private final Map<Long, EventRange> fragments = new TreeMap<>();
 
     /** The retained part of a lane. */
     private static final class Retained {
@@ -67,11 +69,22 @@ public final class RetainedMessages {
                                 lane -> lane.hasDelayed = index.roots().stream().anyMatch(IndexNode::hasDelayed)));
         Compaction.ROWS.forEach(cut, row -> lane(row.lane()).ifPresent(lane -> lane.compaction = Optional.of(row)));
         forEachIndexed((lane, range) -> lane.since = Math.min(lane.since, range.first()));
+        LargeBatch.ROWS.forEach(cut, row -> {
+            if (row.stub() == 0 || has(row.lane(), row.end(), row.stub())) {
+                fragments.put(row.id(), row.events());
+            }
+        });
+    }
+
+    /** Whether the fragments of a {@link LargeBatch} are needed. */
+    public boolean hasFragments(long id) {
+        return fragments.containsKey(id);
     }
 
     /** Passes on ranges that cover the events with retained messages and with their indexes. */
     public void forEachRange(Consumer<EventRange> reader) {
         forEachIndexed((lane, range) -> reader.accept(range));
+        fragments.values().forEach(reader);
         Delayed.ROWS.forEach(cut, message -> {
             long sequence = message.id().sequence();
             if (delayed.contains(message.id())) {

@@ -19,7 +19,6 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The queue's state: topics and the index of their messages in the log. */
@@ -46,7 +45,8 @@ public final class Topics {
                     Spreads.TABLES,
                     SendOutbox.TABLES,
                     Transactions.TABLES,
-                    TimeBounds.TABLES)
+                    TimeBounds.TABLES,
+                    List.of(LargeBatch.ROWS))
             .flatMap(List::stream)
             .toList();
 
@@ -75,6 +75,7 @@ public final class Topics {
     public final TopicConfigs configs;
     public final Records<TopicPartition.Id, Purge> purges;
     public final TimeBounds timestamps;
+    public final Records<Long, LargeBatch> largeBatches;
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -98,6 +99,7 @@ public final class Topics {
         this.spreads = new Spreads(source, this);
         this.outbox = new SendOutbox(source);
         this.purges = Purge.ROWS.in(source);
+        this.largeBatches = LargeBatch.ROWS.in(source);
         this.configs = new TopicConfigs(source);
         this.timestamps = new TimeBounds(source, this);
         this.producers = Producer.ROWS.in(source);
@@ -254,7 +256,7 @@ public final class Topics {
     }
 
     /** The topic with a number; committed rows only. */
-    Optional<Topic> numbered(int number) {
+    public Optional<Topic> numbered(int number) {
         return byNumber.between(number, number, 1).stream().findFirst();
     }
 
@@ -266,10 +268,7 @@ public final class Topics {
 
     /** Up to {@code limit} committed lanes, from a place that {@code seed} chooses. */
     public List<TopicPartition> someLanes(long seed, int limit) {
-        long count = lanes.count();
-        return LongStream.range(0, Math.min(limit, count))
-                .mapToObj(i -> lanes.at((int) ((Math.floorMod(seed, count) + i) % count)))
-                .toList();
+        return lanes.sample(seed, limit);
     }
 
     /** The offset below which no transaction is open. */

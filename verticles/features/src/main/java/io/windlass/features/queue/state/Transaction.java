@@ -37,7 +37,7 @@ public record Transaction(
     static final RecordTable<Id, Transaction> ROWS = RecordTable.of("transactional-ids", Id.class, Transaction.class);
 
     /** An unused id is forgotten after seven days, as in Kafka. */
-    private static final long IDLE_NANOS = 7 * 86_400_000_000_000L;
+    public static final long IDLE_NANOS = 7 * 86_400_000_000_000L;
 
     /** Identifies a transactional id. */
     public record Id(@Tenant int tenant, String name) {
@@ -80,6 +80,11 @@ public record Transaction(
     /** Whether it has ended, and some log does not know that yet. */
     public boolean isEnding() {
         return phase != Phase.ONGOING && !logs.isEmpty();
+    }
+
+    /** Whether no log has an open transaction of this id. */
+    public boolean isFinished() {
+        return phase != Phase.ONGOING && logs.isEmpty();
     }
 
     /** Returns a copy for another session, which has asked as {@code asker}. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The transactions that this log coordinates, and those that have messages or offsets in it. */
 public final class Transactions {
@@ -46,6 +47,7 @@ public final class Transactions {
 
     public final Records<Transaction.Id, Transaction> ids;
     public final SortedRecords<Transaction> idsByDueTime;
+    private final SortedRecords<Transaction> idsByProducer;
     public final Records<Enlistment.Id, Enlistment> enlistments;
     public final SortedRecords<Enlistment> enlistmentsByEnd;
 
@@ -84,6 +86,7 @@ public final class Transactions {
         this.topics = topics;
         this.ids = Transaction.ROWS.in(source);
         this.idsByDueTime = ids.sortedBy(Transaction::dueAtNanos);
+        this.idsByProducer = ids.sortedBy(row -> row.session().producer());
         this.enlistments = Enlistment.ROWS.in(source);
         this.enlistmentsByEnd = enlistments.sortedBy(Enlistment::endsAtNanos);
         this.writers = WRITERS.in(source);
@@ -98,6 +101,22 @@ public final class Transactions {
 
     private Optional<Writer> writer(TopicPartition.Id lane, long producer) {
         return writers(lane).stream().filter(one -> one.producer == producer).findFirst();
+    }
+
+    /** The transaction of a producer, if this log coordinates it and it is ongoing or ending; committed rows only. */
+    public Stream<Transaction> unfinished(Enlistment.Id id) {
+        return idsByProducer.between(id.producer(), id.producer(), Integer.MAX_VALUE).stream()
+                .filter(row -> row.id().tenant() == id.tenant() && !row.isFinished());
+    }
+
+    /** The enlistments of open transactions; committed rows only. */
+    public List<Enlistment> open() {
+        return enlistmentsByEnd.between(Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    /** The first offset of a producer's open transaction in its lane. */
+    public Optional<Long> firstOpen(Producer.Id id) {
+        return writer(id.lane(), id.producer()).map(Writer::offset);
     }
 
     /** The first offset of the oldest open transaction of a lane, if it has one. */

@@ -1,6 +1,9 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.batch.Fragment;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.IndexNode;
@@ -12,6 +15,8 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Event;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,6 +27,9 @@ public final class QueueLog implements IndexNode.Reader {
     public static final IndexNode.Reader NO_NODES = node -> {
         throw new Invariant("the log is read on the partition's loop");
     };
+
+    /** A smaller batch is copied, since each piece of an answer has its own cost. */
+    private static final int SHARED_BYTES_MIN = 1 << 10;
 
     private final LoggedEvents<Topics> log;
     private final Optional<MappingLease> lease;
@@ -57,9 +65,40 @@ public final class QueueLog implements IndexNode.Reader {
         return new QueueLog(log, Optional.of(under));
     }
 
-    /** A part of the batch that was borrowed last, for as long as the lease; empty if it has to be copied. */
-    public Optional<ByteBuffer> share(ByteBuffer part) {
-        return lender.share(part);
+    /** The bytes of the batch that {@link #stored} gave last, as consumers get them. They last as long as the lease. */
+    public List<ByteBuffer> pieces(LoggedBatch stored) {
+        Batch batch = stored.batch();
+        if (!batch.isStub()) {
+            return batch.size() < SHARED_BYTES_MIN ? List.of(stored.copy().bytes()) : stored.pieces(lender::share);
+        }
+        Batch stub = stored.copy();
+        if (stub.hasAppendTime()) {
+            // The checksum of the producer does not cover that time.
+            return List.of(joined(stub).bytes());
+        }
+        List<ByteBuffer> pieces = new ArrayList<>(List.of(stub.bytes().slice(0, Batch.HEAD)));
+        readBackwards(
+                stub,
+                bytes -> pieces.add(
+                        1, lender.share(bytes).orElseGet(() -> Bytes.of(bytes).buffer())));
+        return pieces;
+    }
+
+    private Batch joined(Batch stub) {
+        ByteBuffer all = ByteBuffer.allocate(stub.wholeSize()).put(0, stub.bytes(), 0, Batch.HEAD);
+        readBackwards(stub, bytes -> {
+            int at = all.limit() - bytes.capacity();
+            all.put(at, bytes, 0, bytes.capacity()).limit(at);
+        });
+        return Batch.sealed(all.clear());
+    }
+
+    private void readBackwards(Batch stub, Consumer<ByteBuffer> reader) {
+        for (long sequence = Fragment.last(stub); sequence != 0; ) {
+            var appended = (AppendFragment.FragmentAppended) event(sequence);
+            reader.accept(appended.cause().fragment().bytes());
+            sequence = appended.previous();
+        }
     }
 
     /**
@@ -79,6 +118,12 @@ public final class QueueLog implements IndexNode.Reader {
 
     /** The batch at {@code place}. */
     public LoggedBatch batch(BatchLocation place) {
+        LoggedBatch stored = stored(place);
+        return stored.batch().isStub() ? new LoggedBatch(stored.offset(), joined(stored.batch())) : stored;
+    }
+
+    /** The batch at {@code place}, or its stub. */
+    public LoggedBatch stored(BatchLocation place) {
         Event<Topics> event = event(place.sequence());
         return event instanceof Sent sent
                 ? new LoggedBatch(

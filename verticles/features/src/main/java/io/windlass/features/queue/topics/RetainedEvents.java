@@ -30,6 +30,9 @@ public record RetainedEvents(RetainedMessages messages) implements NeededEvents<
         if (event instanceof IndexStored stored) {
             return messages.has(stored.cause().lane(), stored.made().node().end(), sequence);
         }
+        if (event instanceof AppendFragment.FragmentAppended fragment) {
+            return messages.hasFragments(fragment.id());
+        }
         if (event instanceof BatchEvent holder) {
             return holder.isRetained(messages, sequence);
         }

@@ -2,6 +2,7 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.state.LargeBatch;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SentId;
@@ -77,7 +78,10 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
-        return store(state, found.get(), moment);
+        Part first = parts.get(0);
+        return LargeBatch.isIncomplete(state, new TopicPartition.Id(found.get().number(), first.partition), first.batch)
+                ? Outcome.answered(AppendFragment.INTERRUPTED)
+                : store(state, found.get(), moment);
     }
 
     /** The outcome after all checks have passed. */
@@ -95,7 +99,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
      */
     public Optional<QueueRejection> refusal(TopicConfig config) {
         int bytesMax = config.maxMessageBytes();
-        if (bytesMax < Batch.BYTES_MAX && parts.stream().anyMatch(part -> part.batch.size() > bytesMax)) {
+        if (bytesMax != Batch.BYTES_MAX && parts.stream().anyMatch(part -> part.batch.wholeSize() > bytesMax)) {
             return Optional.of(QueueRejection.BATCH_TOO_LARGE);
         }
         return config.isCompacted() && parts.stream().anyMatch(part -> part.batch.lacksKey())

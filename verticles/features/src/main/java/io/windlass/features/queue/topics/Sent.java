@@ -2,6 +2,7 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.Delayed;
+import io.windlass.features.queue.state.LargeBatch;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
@@ -67,7 +68,7 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
             state.sentIds.put(new SentId(id.get(), put.partition, put.offset, idEnd));
         }
         TopicPartition lane = state.lane(topic, put.partition);
-        int bytes = sent.batch().size();
+        int bytes = sent.batch().wholeSize();
         if (put.offset == SentId.DELAYED) {
             state.delay(
                     new Delayed(new Delayed.Id(moment.sequence(), part), lane.id(), bytes, sent.deliverAtNanos(), id),
@@ -79,6 +80,7 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
                     state.transactions.add(topic.id().tenant(), lane.id(), sent.batch(), place),
                     sent.batch().count());
             state.count(lane, sent.batch(), place);
+            LargeBatch.attach(state, sent.batch(), put.offset, moment);
             state.timestamps.add(lane, place, sent.batch().count(), sent.batch().maxTimestampMillis());
         }
     }

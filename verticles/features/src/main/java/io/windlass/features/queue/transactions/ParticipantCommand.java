@@ -103,6 +103,10 @@ public sealed interface ParticipantCommand extends QueueCommand {
     @Message(value = 0x0848, format = 3)
     record WriteMarkers(Enlistment.Id id, int epoch, long serial, boolean isCommit)
             implements ParticipantCommand, FreeingCommand {
+        static WriteMarkers aborting(Enlistment open) {
+            return new WriteMarkers(open.id(), open.epoch(), open.serial(), false);
+        }
+
         static WriteMarkers of(Transaction ended) {
             return new WriteMarkers(
                     new Enlistment.Id(ended.id().tenant(), ended.session().producer()),

@@ -7,7 +7,6 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
-import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,8 +14,8 @@ import java.util.List;
 public final class TransactionTimers {
     private static final int DUE_MAX = 1_000;
 
-    /** A transaction that has outlasted a restore by twice the longest time-out is unknown to its coordinator. */
-    private static final long ORPHAN_NANOS = 2_000_000L * TransactionCoordinator.TIMEOUT_MILLIS_MAX;
+    /** A restore fences all producers, so a transaction that outlasts it by half an hour will get no markers. */
+    private static final long ORPHAN_NANOS = 1_800_000_000_000L;
 
     private TransactionTimers() {}
 
@@ -32,10 +31,9 @@ public final class TransactionTimers {
                 .due(deadlines, DUE_MAX)
                 .forEach(row -> due.add(new ParticipantCommand.ForgetEnlistment(row.id())));
         if (rows.incarnation() != 0 && deadlines.isDue(rows.restoredAtNanos() + ORPHAN_NANOS)) {
-            rows.transactions.enlistmentsByEnd.between(Long.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE).stream()
+            rows.transactions.open().stream()
                     .filter(open -> !rows.isCurrent(open.id().producer()))
-                    .forEach(open -> due.add(
-                            new ParticipantCommand.WriteMarkers(open.id(), open.epoch(), open.serial(), false)));
+                    .forEach(open -> due.add(ParticipantCommand.WriteMarkers.aborting(open)));
         }
         return due;
     }

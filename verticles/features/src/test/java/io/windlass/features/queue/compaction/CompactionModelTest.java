@@ -113,7 +113,7 @@ class CompactionModelTest {
                 "20000",
                 "delete.retention.ms",
                 "5000");
-        producer = user.init("writer", TransactionCoordinator.TIMEOUT_MILLIS_MAX);
+        producer = user.init("writer", 900_000);
     }
 
     private void send(boolean isTransactional) {

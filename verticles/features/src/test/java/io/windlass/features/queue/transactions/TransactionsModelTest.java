@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.queue.KafkaUser;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.state.Enlistment;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -108,6 +109,16 @@ class TransactionsModelTest {
             written.computeIfAbsent(partition, none -> new TreeMap<>()).put(offset, message);
         }
 
+        void abortByOperator() {
+            Answer answer = user.queue.run(coordinator.abort(0, session.producer(), session.epoch()));
+            if (written.isEmpty() && staged.isEmpty()) {
+                assertRefused(QueueRejection.TRANSACTION_NOT_OPEN, answer);
+                return;
+            }
+            assertRefused(QueueRejection.PRODUCER_FENCED, user.queue.run(coordinator.end(session, true)));
+            restart();
+        }
+
         void stage() {
             int partition = random.nextInt(LANES);
             long offset = random.nextInt(1_000);
@@ -124,6 +135,7 @@ class TransactionsModelTest {
                 return;
             }
             run(coordinator.end(session, isCommit), 1 + random.nextInt(6));
+            user.queue.run(coordinator.abortOrphans());
             if (isCommit) {
                 written.forEach(
                         (partition, messages) -> committed.get(partition).putAll(messages));
@@ -180,6 +192,8 @@ class TransactionsModelTest {
                 program.restart();
             } else if (dice < 86) {
                 timeOut();
+            } else if (dice < 88) {
+                program.abortByOperator();
             } else if (dice < 95 && !late.isEmpty()) {
                 submit(late.get(random.nextInt(late.size())));
             } else {
@@ -290,6 +304,20 @@ class TransactionsModelTest {
                 QueueRejection.MEMBER_UNKNOWN,
                 user.queue.run(coordinator.stage(
                         user.init("a", 1), member, List.of(new ReaderGroups.Committed(lane(0), 1, "")))));
+    }
+
+    @Test
+    void aTransactionThatNoCoordinatorKnowsIsAborted() {
+        user.put("orders", LANES);
+        user.queue.submit(new Verb.Intent<>(
+                user.broker.route(0, lane(0)), new ParticipantCommand.EnlistProducer(new Enlistment.Id(0, 77), 0, 1)));
+        user.produce(lane(0), Batches.transactional(KafkaUser.batch(List.of("a=1")), 77, 0, 0));
+        user.produce(lane(0), KafkaUser.batch(List.of("b=1")));
+        assertEquals(Map.of(), user.consume(lane(0), 0, 999, true));
+
+        user.queue.run(coordinator.abortOrphans());
+
+        assertEquals(Map.of(1L, "b=1"), user.consume(lane(0), 0, 999, true));
     }
 
     @Tag("release")

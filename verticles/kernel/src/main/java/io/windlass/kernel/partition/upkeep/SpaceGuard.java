@@ -13,6 +13,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.Tables;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -93,6 +94,11 @@ public final class SpaceGuard {
     /** Whether ids are evicted as soon as they are archived. */
     boolean isTight() {
         return tableBytes > limits.hotBytes();
+    }
+
+    /** Selects the tenants that have used two thirds of their share, or all if the tables have; empty for none. */
+    public Optional<IntPredicate> shortOfMemory() {
+        return headroom.tables() == Headroom.Fill.LOW ? shares.shortOfMemory() : Optional.of(tenant -> true);
     }
 
     /** Whether decisions must wait until ids have been evicted. */

@@ -9,6 +9,7 @@ import io.windlass.kernel.table.Tables;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Charges the rows of a partition to their tenants' shares of the memory for tables. It counts a
@@ -53,6 +54,11 @@ final class TenantShares {
         return limit < pool.limit() && pool.ofTenant(tenant).used() >= limit
                 ? Optional.of(pool.ofTenant(tenant).shortageOfTenant())
                 : Optional.empty();
+    }
+
+    Optional<IntPredicate> shortOfMemory() {
+        IntPredicate isShort = tenant -> pool.ofTenant(tenant).used() >= pool.limitOf(tenant) / 3 * 2;
+        return charged.keySet().stream().anyMatch(isShort::test) ? Optional.of(isShort) : Optional.empty();
     }
 
     /** Notes that rows which stay in memory take {@code bytes}. */

@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.record.Since;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +49,22 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      *
      * @param bytesMin the answer waits up to {@code waitNanos} for this many bytes
      * @param bytesMax of all partitions; a larger first batch is returned nevertheless
-     * @param isCommitted whether open and aborted transactions are left out
+     * @param isCommitted whether open transactions are left out
+     * @param listsAborted whether the asker takes a list of aborted transactions; else their batches are left out
      */
-    record FetchLimits(int bytesMin, int bytesMax, long waitNanos, boolean isCommitted) {
+    record FetchLimits(
+            int bytesMin,
+            int bytesMax,
+            long waitNanos,
+            boolean isCommitted,
+            @Since(4) boolean listsAborted) {
+        public FetchLimits(int bytesMin, int bytesMax, long waitNanos, boolean isCommitted) {
+            this(bytesMin, bytesMax, waitNanos, isCommitted, true);
+        }
+
         /** Returns a copy with other limits. */
         public FetchLimits with(int otherMin, int otherMax, long otherNanos) {
-            return new FetchLimits(otherMin, otherMax, otherNanos, isCommitted);
+            return new FetchLimits(otherMin, otherMax, otherNanos, isCommitted, listsAborted);
         }
     }
 
@@ -75,7 +86,11 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
             long end,
             long stableEnd,
             List<ByteBuffer> batches,
-            boolean hasMore) {}
+            boolean hasMore,
+            @Since(4) List<Aborted> aborted) {}
+
+    /** An aborted transaction, with the offset of its first batch in the answer to a fetch. */
+    record Aborted(long producer, long offset) {}
 
     /**
      * The first message whose timestamp is at least {@code timeMillis}, which may also be {@link
@@ -87,7 +102,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
     /**
      * Adds a record batch. Its answer has the member {@code results} with the {@code offset}. The
      * call checks every record, so a compressed batch needs a worker. The command keeps the bytes,
-     * and may change their header.
+     * and may change their header. The intent of a large batch has a plan, which must run in its place.
      *
      * @return the command, or an error if {@code batch} is not a valid record batch
      */

@@ -139,4 +139,20 @@ public interface ReaderGroups<S> {
     static Optional<MemberState> member(GroupState group, String id) {
         return group.members().stream().filter(one -> one.id().equals(id)).findFirst();
     }
+
+    /** The client of a member of the Kafka port, which holds its host. */
+    static String clientAt(String id, String host) {
+        return id + " @/" + host;
+    }
+
+    /** The {@code client.id} in a {@link #clientAt}, or all of another client. */
+    static String clientId(String client) {
+        int end = client.lastIndexOf(" @/");
+        return end < 0 ? client : client.substring(0, end);
+    }
+
+    /** The host in a {@link #clientAt}, after a slash as in Kafka; empty for another client. */
+    static String host(String client) {
+        return client.substring(clientId(client).length()).replace(" @", "");
+    }
 }

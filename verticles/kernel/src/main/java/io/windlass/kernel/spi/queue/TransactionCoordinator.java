@@ -10,8 +10,6 @@ import java.util.function.Consumer;
  * @param <S> the state of the feature
  */
 public interface TransactionCoordinator<S> {
-    /** The longest time-out of a transaction, as Kafka has it by default. */
-    int TIMEOUT_MILLIS_MAX = 900_000;
 
     /** A transactional id with the producer id and the epoch that a client claims; -1 for none. */
     record Transactor(int tenant, String name, long producer, int epoch) {}
@@ -55,4 +53,17 @@ public interface TransactionCoordinator<S> {
 
     /** The partitions that have messages of a producer's open transaction. */
     Plan<S> partitions(int tenant, long producer, Consumer<List<Broker.NamedPartition>> receiver);
+
+    /** A producer in a partition; {@code openOffset} is the start of its open transaction there, or -1. */
+    record ProducerState(
+            Broker.NamedPartition lane, long producer, int epoch, int lastNumber, long lastMillis, long openOffset) {}
+
+    /** The idempotent and transactional producers that these partitions remember. */
+    Plan<S> producers(int tenant, List<Broker.NamedPartition> lanes, Consumer<List<ProducerState>> receiver);
+
+    /** Aborts the open transaction of a producer in all partitions, and fences the producer. */
+    Plan<S> abort(int tenant, long producer, int epoch);
+
+    /** Aborts the open transactions of all tenants that no coordinator knows. */
+    Plan<S> abortOrphans();
 }

@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
  *   +--------------+-------+----------+---------+------+
  * </pre>
  *
- * <p>The high 10 bits of {@code bytes} are the tag, which is 0 before format 3.
+ * <p>The high 10 bits of {@code bytes} are the tag, which is 0 before format 3. The high 4 bits of the time
+ * continue {@code bytes}, for batches of 4 MiB and more.
  */
 public record BatchLocations(ByteBuffer packed) {
     /** The maximum number of places per page. */
@@ -37,6 +38,7 @@ public record BatchLocations(ByteBuffer packed) {
     private static final long LOW_32 = 0xFFFF_FFFFL;
     private static final int LOW_16 = 0xFFFF;
     private static final int TAG_SHIFT = 22;
+    private static final int TIME_BITS = 44;
     private static final int BYTES_MASK = (1 << TAG_SHIFT) - 1;
 
     /** Creates a list that holds only {@code first}. */
@@ -89,21 +91,22 @@ public record BatchLocations(ByteBuffer packed) {
         ByteBuffer more = room(count + 1).put(0, packed, 0, packed.capacity());
         int at = HEAD + count * SIZE;
         more.putInt(at, (int) (next.offset() - packed.getLong(0)));
-        more.putInt(at + BYTES, next.bytes() | next.tag() << TAG_SHIFT);
+        more.putInt(at + BYTES, (next.bytes() & BYTES_MASK) | next.tag() << TAG_SHIFT);
         put48(more, at + SEQUENCE, next.sequence());
-        put48(more, at + TIME, next.timeMillis());
+        put48(more, at + TIME, next.timeMillis() | (long) (next.bytes() >>> TAG_SHIFT) << TIME_BITS);
         more.putShort(at + PART, (short) next.part());
         return new BatchLocations(more);
     }
 
     public BatchLocation at(int index) {
         int at = HEAD + index * SIZE;
+        long time = get48(at + TIME);
         return new BatchLocation(
                 offset(index),
                 get48(at + SEQUENCE),
                 packed.getShort(at + PART) & LOW_16,
-                packed.getInt(at + BYTES) & BYTES_MASK,
-                get48(at + TIME) * BatchLocation.NANOS_PER_MILLI,
+                (packed.getInt(at + BYTES) & BYTES_MASK) | (int) (time >>> TIME_BITS) << TAG_SHIFT,
+                (time & ((1L << TIME_BITS) - 1)) * BatchLocation.NANOS_PER_MILLI,
                 packed.getInt(at + BYTES) >>> TAG_SHIFT);
     }
 

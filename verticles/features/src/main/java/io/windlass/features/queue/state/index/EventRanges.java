@@ -16,12 +16,16 @@ public final class EventRanges {
     /** The bytes of a send beside its parts, with the header of its frame. */
     private static final int EVENT_BYTES = 104;
 
+    /** A larger batch lies in fragments, which have a range of their own. */
+    private static final int FRAME_BYTES_MAX = 2 << 20;
+
     private EventRanges() {}
 
     /** The range of one batch; {@code previous} is the sequence of the batch before it. */
     public static EventRange of(BatchLocation place, long previous) {
         int beside = PART_BYTES + (place.sequence() == previous ? 0 : EVENT_BYTES);
-        return new EventRange(place.sequence(), place.sequence(), place.bytes() + beside);
+        return new EventRange(
+                place.sequence(), place.sequence(), (place.bytes() > FRAME_BYTES_MAX ? 0 : place.bytes()) + beside);
     }
 
     /**

@@ -4,14 +4,14 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.TopicCatalog;
+import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A setting of topics, under Kafka's name. A value is obeyed or refused, except where {@link
- * #isIgnoredAtCreation}.
+ * A setting of topics, under Kafka's name. A value is obeyed or refused, except {@link #atCreation}.
  *
  * @param usual the default value
  * @param isForHttp whether it changes what the queue does. The others are taken from Kafka's
@@ -68,7 +68,7 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
     static final TopicSetting MESSAGE_BYTES = obeyed(
             "max.message.bytes",
             Integer.toString(Batch.BYTES_MAX),
-            SettingValues.ints(0, Batch.BYTES_MAX),
+            SettingValues.ints(0, Unpacker.BYTES_MAX),
             "The size of the largest batch.");
 
     private static final SettingValues INTS = SettingValues.ints(0, Integer.MAX_VALUE);
@@ -157,17 +157,19 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
     }
 
     /**
-     * Whether Kafka would obey an edit that the queue cannot. Kafka's programs create their topics with
-     * such settings, so the topic gets the default, and its description shows that.
+     * The part of an edit that the queue can obey. Kafka's programs create their topics with settings that it lacks, so
+     * the topic gets the default or the largest size, and its description shows that.
      */
-    public static boolean isIgnoredAtCreation(TopicCatalog.Edit edit) {
+    public static Optional<TopicCatalog.Edit> atCreation(TopicCatalog.Edit edit) {
         String value = edit.value().strip();
-        return edit.name().equals(MESSAGE_BYTES.name)
-                ? SettingValues.ints(Batch.BYTES_MAX + 1, Integer.MAX_VALUE)
+        if (edit.name().equals(MESSAGE_BYTES.name)
+                && SettingValues.ints(Unpacker.BYTES_MAX, Integer.MAX_VALUE)
                         .reader()
                         .apply(value)
-                        .isPresent()
-                : MISSING.matcher(edit.name() + "=" + value).matches();
+                        .isPresent()) {
+            return Optional.of(TopicCatalog.Edit.of(edit.name(), Optional.of(Unpacker.BYTES_MAX)));
+        }
+        return MISSING.matcher(edit.name() + "=" + value).matches() ? Optional.empty() : Optional.of(edit);
     }
 
     /** The setting as the Kafka port shows it. */

@@ -1,0 +1,81 @@
+package io.windlass.features.queue.transactions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.windlass.features.queue.KafkaUser;
+import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.TransactionCoordinator;
+import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Idle producers give way when memory is short. */
+class EvictProducersTest {
+    private static final Broker.NamedPartition LANE = new Broker.NamedPartition("orders", 0);
+
+    private final KafkaUser user = new KafkaUser(Unpacker.NONE, 1);
+    private final LiveRun<Topics> log = user.queue.partitions().get(0);
+
+    @Test
+    void finishedTransactionsOfATenantThatIsShortGoAndOpenOnesStay() {
+        end(begin("finished"));
+        var open = begin("open");
+        assertEquals(List.of(), due(9, 0));
+        assertEquals(List.of(), due(11, 7));
+
+        due(600, 0).forEach(log::submit);
+
+        assertEquals(List.of(1L, 1L, 1L), rows());
+        end(open);
+        user.checkReplay();
+    }
+
+    @Test
+    void aProducerThatHasGoneOnMeanwhileStays() {
+        end(begin("job"));
+        List<Command<Topics>> late = due(11, 0);
+        var again = begin("job");
+
+        late.forEach(log::submit);
+
+        assertEquals(List.of(1L, 1L, 1L), rows());
+        end(again);
+    }
+
+    private List<Long> rows() {
+        Topics rows = log.decided();
+        return List.of(rows.transactions.ids.count(), rows.transactions.enlistments.count(), rows.producers.count());
+    }
+
+    private List<Command<Topics>> due(long seconds, int tenant) {
+        List<Command<Topics>> due = new ArrayList<>();
+        log.ask((rows, now) -> Lookup.done(
+                due::addAll,
+                EvictProducers.due(
+                        rows, Deadlines.at(now.timeNanos() + seconds * 1_000_000_000), one -> one == tenant)));
+        return due;
+    }
+
+    private TransactionCoordinator.Transactor begin(String name) {
+        user.put("orders", 1);
+        var session = user.init(name, 900_000);
+        user.queue.run(user.broker.transactions().extend(session, List.of(LANE), none -> {}));
+        user.produce(
+                LANE, Batches.transactional(KafkaUser.batch(List.of("a=1")), session.producer(), session.epoch(), 0));
+        return session;
+    }
+
+    private void end(TransactionCoordinator.Transactor session) {
+        assertInstanceOf(
+                Answer.Accepted.class, user.queue.run(user.broker.transactions().end(session, true)));
+    }
+}
