@@ -102,7 +102,7 @@ class KafkaGroupsTest {
     void aBatchThatIsTooLargeIsToldApartFromABrokenOne() {
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         assertTrue(
-                broker.append(0, lane, ByteBuffer.allocate(2 << 20)).toString().contains("command-too-large"));
+                broker.append(0, lane, ByteBuffer.allocate(17 << 20)).toString().contains("command-too-large"));
         assertTrue(broker.append(0, lane, ByteBuffer.allocate(80)).toString().contains("unsound-batch"));
     }
 
