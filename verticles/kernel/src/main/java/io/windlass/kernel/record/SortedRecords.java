@@ -17,6 +17,7 @@ public final class SortedRecords<R> implements RecordFollower<R> {
 
     private final Records<?, R> records;
     private final ToLongFunction<R> by;
+    private final Predicate<R> isListed;
     private final TreeSet<Entry> entries = new TreeSet<>();
 
     private record Entry(long number, int row) implements Comparable<Entry> {
@@ -27,7 +28,8 @@ public final class SortedRecords<R> implements RecordFollower<R> {
         }
     }
 
-    SortedRecords(Records<?, R> records, ToLongFunction<R> by) {
+    SortedRecords(Records<?, R> records, ToLongFunction<R> by, Predicate<R> isListed) {
+        this.isListed = isListed;
         this.records = records;
         this.by = by;
     }
@@ -73,7 +75,9 @@ public final class SortedRecords<R> implements RecordFollower<R> {
 
     @Override
     public void enters(int row, R record) {
-        entries.add(new Entry(by.applyAsLong(record), row));
+        if (isListed.test(record)) {
+            entries.add(new Entry(by.applyAsLong(record), row));
+        }
     }
 
     @Override
