@@ -66,13 +66,13 @@ class EveryTableTest {
                 () -> user.queue.run(user.broker.transactions().abort(0, session.producer(), session.epoch())));
         empties("group-members", () -> settle(Duration.ofMinutes(1)));
         empties("transactional-ids enlistments queue-producers", this::runShortOfMemory);
-        empties("reader-groups group-progress open-keys", () -> {
+        empties("reader-groups group-progress open-keys dead-letters", () -> {
             call("DELETE /v1/groups/{group}", "group", "workers");
             settle(Duration.ZERO);
         });
         empties(
                 "pages stored-indexes large-batches topics topic-configs topic-shares lanes purges compactions"
-                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages dead-letters",
+                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages",
                 () -> {
                     List.of("jobs", "state").forEach(topic -> user.queue.run(user.broker.removeTopic(0, topic)));
                     settle(Duration.ZERO);
