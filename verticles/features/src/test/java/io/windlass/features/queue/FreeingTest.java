@@ -62,6 +62,7 @@ class FreeingTest {
                         "ClaimMessageIds",
                         "ConfigureTopic",
                         "Compact",
+                        "AppendFragment",
                         "InitTransactions",
                         "ExtendTransaction",
                         "EnlistProducer",
@@ -78,6 +79,7 @@ class FreeingTest {
         return Stream.of(
                         "topics.",
                         "groups.",
+                        "transactions.",
                         "transactions.CoordinatorCommand$",
                         "outbox.OutboxCommand$",
                         "transactions.ParticipantCommand$")

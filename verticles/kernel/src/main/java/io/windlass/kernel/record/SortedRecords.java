@@ -54,6 +54,11 @@ public final class SortedRecords<R> implements RecordFollower<R> {
         return due(0, deadlines, limit);
     }
 
+    /** The same for the rows that are wanted. It looks at no more than twenty times the limit. */
+    public List<R> due(Deadlines deadlines, int limit, Predicate<R> isWanted) {
+        return due(deadlines, 20 * limit).stream().filter(isWanted).limit(limit).toList();
+    }
+
     /** The same without the rows before {@code from}. */
     public List<R> due(long from, Deadlines deadlines, int limit) {
         Entry next = entries.higher(new Entry(deadlines.nowNanos(), Integer.MAX_VALUE));
