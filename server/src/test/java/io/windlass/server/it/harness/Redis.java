@@ -31,12 +31,12 @@ public final class Redis implements AutoCloseable {
     }
 
     /** Starts a real Redis with its files in {@code directory}. */
-    public static Process server(Path directory, int port) throws IOException {
+    public static Process server(Path directory, int port, String... options) throws IOException {
         String home = Files.createDirectories(directory).toString();
-        Process server = new ProcessBuilder(
-                        "redis-server", "--port", Integer.toString(port), "--dir", home, "--save", "")
-                .redirectErrorStream(true)
-                .start();
+        List<String> words =
+                new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--dir", home, "--save", ""));
+        words.addAll(List.of(options));
+        Process server = new ProcessBuilder(words).redirectErrorStream(true).start();
         BufferedReader log = server.inputReader();
         String line = log.readLine();
         while (line != null && !line.contains("Ready to accept connections")) {

@@ -1,25 +1,25 @@
 package io.windlass.edge.external.redis;
 
-import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.ResponseType;
 import io.windlass.edge.external.EngineStatus;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The node's sharded pub/sub subscriptions, on a dedicated connection. Resubscribes after a
- * reconnect. Any thread.
+ * The node's sharded pub/sub subscriptions, on a dedicated connection to each master. Resubscribes after a reconnect,
+ * and when a slot has moved. Any thread.
  */
 final class RedisChannels {
     private static final long CHECK_MILLIS = 1_000;
     private static final int SILENT_CHECKS_MAX = 5;
-    private static final int BATCH_SIZE = 1_000;
 
     private final RedisClient client;
     private final Vertx vertx;
@@ -30,12 +30,12 @@ final class RedisChannels {
      */
     private final String beat;
 
-    private final Set<String> all = new LinkedHashSet<>();
+    /** Each channel, with the connection that has confirmed it. */
+    private final Map<String, Optional<Subscriber>> all = new HashMap<>();
+
+    private final Map<RedisSettings, Subscriber> subscribers = new HashMap<>();
     private final EngineStatus status = new EngineStatus(
             "Redis rejects sharded pub/sub, which needs version 7", "Redis accepts sharded pub/sub again");
-    private Optional<RedisLine> line = Optional.empty();
-    private boolean isConnecting;
-    private int silentChecks;
 
     /** Receives pub/sub events on the connection's event loop. */
     interface Listener {
@@ -61,84 +61,83 @@ final class RedisChannels {
 
     /** Subscribes to {@code channels}. */
     synchronized void add(List<String> channels) {
-        all.addAll(channels);
-        if (channels.isEmpty()) {
-            return;
-        }
-        if (line.isPresent()) {
-            send(Command.SSUBSCRIBE, channels);
-        } else {
-            connect();
-        }
+        channels.forEach(channel -> all.put(channel, Optional.empty()));
+        channels.forEach(channel -> send(Command.SSUBSCRIBE, channel));
     }
 
     /** Unsubscribes from {@code channels}. */
     synchronized void remove(List<String> channels) {
         channels.forEach(all::remove);
-        send(Command.SUNSUBSCRIBE, channels);
+        channels.forEach(channel -> send(Command.SUNSUBSCRIBE, channel));
     }
 
     private synchronized void check() {
-        silentChecks++;
-        if (silentChecks > SILENT_CHECKS_MAX) {
-            line.ifPresent(RedisLine::close);
-        }
-        if (line.isPresent() && line.get().isClosed()) {
-            line = Optional.empty();
-        }
-        if (line.isPresent()) {
-            send(Command.SSUBSCRIBE, List.of(beat));
-        } else if (!all.isEmpty()) {
-            connect();
+        subscribers.values().forEach(Subscriber::check);
+        subscribers.values().removeIf(one -> RedisLine.isLost(one.line));
+        all.forEach((channel, confirmed) -> {
+            if (confirmed.isEmpty() || RedisLine.isLost(confirmed.get().line)) {
+                send(Command.SSUBSCRIBE, channel);
+            }
+        });
+    }
+
+    private void send(Command command, String channel) {
+        Future<RedisMasters> masters = client.line();
+        if (masters.succeeded()) {
+            subscribers
+                    .computeIfAbsent(
+                            masters.result().owner(channel), server -> new Subscriber(masters.result(), server))
+                    .send(command, channel);
         }
     }
 
-    private void connect() {
-        if (!isConnecting) {
-            isConnecting = true;
-            client.line()
-                    .compose(known -> RedisLine.open(vertx, client.settings()))
-                    .onComplete(this::connected);
-        }
-    }
+    /** The connection to one master, which lasts no longer than the {@link RedisMasters} that named it. */
+    private final class Subscriber {
+        private final RedisMasters masters;
+        private final Future<RedisLine> line;
+        private final AtomicInteger silentChecks = new AtomicInteger();
 
-    private synchronized void connected(AsyncResult<RedisLine> open) {
-        isConnecting = false;
-        if (open.succeeded()) {
-            silentChecks = 0;
-            open.result().listen(this::onMessage);
-            line = Optional.of(open.result());
-            send(Command.SSUBSCRIBE, List.copyOf(all));
+        Subscriber(RedisMasters masters, RedisSettings server) {
+            this.masters = masters;
+            this.line = RedisLine.open(vertx, server).onSuccess(open -> open.listen(this::onMessage));
         }
-    }
 
-    private void send(Command command, List<String> channels) {
-        for (int from = 0; from < channels.size(); from += BATCH_SIZE) {
-            Request request = Request.cmd(command);
-            channels.subList(from, Math.min(from + BATCH_SIZE, channels.size())).forEach(request::arg);
-            line.ifPresent(open -> open.tell(request));
+        void send(Command command, String channel) {
+            line.onSuccess(open -> open.tell(Request.cmd(command).arg(channel)));
         }
-    }
 
-    /** Handles a push message: a list of kind, channel and payload. */
-    private void onMessage(Response message) {
-        synchronized (this) {
-            silentChecks = 0;
+        void check() {
+            if (silentChecks.incrementAndGet() > SILENT_CHECKS_MAX || masters.isClosed()) {
+                line.onSuccess(RedisLine::close);
+            } else {
+                send(Command.SSUBSCRIBE, beat);
+            }
         }
-        if (message.type() == ResponseType.ERROR) {
-            status.failed(new IllegalStateException(message.toString()));
-            return;
-        }
-        String channel = message.get(1).toString();
-        switch (message.get(0).toString()) {
-            case "smessage" -> listener.told(channel, message.get(2));
-            case "ssubscribe" -> {
-                status.succeeded();
-                if (!channel.equals(beat)) {
+
+        /** Handles a push message: a list of kind, channel and payload. */
+        private void onMessage(Response message) {
+            silentChecks.set(0);
+            if (message.type() == ResponseType.ERROR) {
+                if (!RedisLine.REDIRECT.matcher(message.toString()).find()) {
+                    status.failed(new IllegalStateException(message.toString()));
+                }
+                return;
+            }
+            String channel = message.get(1).toString();
+            switch (message.get(0).toString()) {
+                case "smessage" -> listener.told(channel, message.get(2));
+                case "ssubscribe" -> {
+                    status.succeeded();
+                    confirm(channel, Optional.of(this));
                     listener.opened(channel);
                 }
+                case "sunsubscribe" -> confirm(channel, Optional.empty());
+                default -> {}
             }
-            default -> {}
         }
+    }
+
+    private synchronized void confirm(String channel, Optional<Subscriber> by) {
+        all.replace(channel, by);
     }
 }

@@ -7,6 +7,10 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.windlass.edge.external.EngineStatus;
+import io.windlass.edge.external.redis.RedisMasters.Keyed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +31,11 @@ public final class RedisClient {
 
     private final EngineStatus status = new EngineStatus(
             "Redis is unreachable; the node continues without it and retries", "Redis is reachable again");
-    private Future<RedisLine> line;
+    private Future<RedisMasters> line;
+
+    /** The configured server and the masters that it has named, which take turns when connecting fails. */
+    private final List<RedisSettings> seeds = new ArrayList<>();
+
     private volatile boolean isStopped;
     private volatile boolean isPolicyKnown;
 
@@ -35,6 +43,7 @@ public final class RedisClient {
         this.vertx = vertx;
         this.settings = settings;
         this.context = vertx.getOrCreateContext();
+        seeds.add(settings);
         this.line = connect();
     }
 
@@ -50,8 +59,9 @@ public final class RedisClient {
     }
 
     /** The connection; one that has closed is replaced first. */
-    synchronized Future<RedisLine> line() {
+    synchronized Future<RedisMasters> line() {
         if (line.succeeded() && line.result().isClosed() && !isStopped) {
+            line.result().close();
             line = connect();
         }
         return line;
@@ -67,12 +77,14 @@ public final class RedisClient {
     /** Closes the connection for good. */
     public synchronized void stop() {
         isStopped = true;
-        line.onSuccess(RedisLine::close);
+        line.onSuccess(RedisMasters::close);
     }
 
     /** Connects on a worker, because the first call loads the client's classes, which is slow. */
-    private Future<RedisLine> connect() {
-        return context.executeBlocking(() -> RedisLine.open(vertx, settings))
+    private synchronized Future<RedisMasters> connect() {
+        RedisSettings seed = seeds.get(0);
+        Collections.rotate(seeds, -1);
+        return context.executeBlocking(() -> RedisMasters.open(vertx, seed))
                 .compose(open -> open)
                 .onSuccess(this::opened)
                 .onFailure(status::failed);
@@ -80,21 +92,24 @@ public final class RedisClient {
 
     /** Reconnects or runs a health check, then schedules the next check. */
     private void check() {
-        Future<?> checked = line().failed() ? connect().onSuccess(this::use) : line().compose(RedisLine::check);
+        Future<?> checked = line().failed() ? connect().onSuccess(this::use) : line().compose(RedisMasters::check);
         checked.onComplete(result -> later(this::check));
     }
 
-    private synchronized void use(RedisLine open) {
+    private synchronized void use(RedisMasters open) {
         if (isStopped) {
             open.close();
         }
         line = Future.succeededFuture(open);
     }
 
-    private void opened(RedisLine open) {
+    private synchronized void opened(RedisMasters open) {
+        seeds.clear();
+        seeds.add(settings);
+        seeds.addAll(open.masters());
         status.succeeded();
         if (!isPolicyKnown) {
-            open.send(Request.cmd(Command.CONFIG).arg("GET").arg("maxmemory-policy"))
+            open.send(new Keyed("", Request.cmd(Command.CONFIG)).with("GET", "maxmemory-policy"))
                     .onSuccess(this::warnOfEviction);
         }
     }

@@ -2,8 +2,8 @@ package io.windlass.edge.external.redis;
 
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 import java.util.HashMap;
@@ -61,9 +61,10 @@ final class RedisFollowings implements RedisChannels.Listener {
     private synchronized void turn() {
         channels.remove(drain(removed));
         channels.add(drain(added));
-        List<String> keys = drain(opened);
-        for (int from = 0; from < keys.size(); from += BATCH_SIZE) {
-            read(keys.subList(from, Math.min(from + BATCH_SIZE, keys.size())));
+        List<String> keys = opened.stream().limit(BATCH_SIZE).toList();
+        keys.forEach(opened::remove);
+        if (!keys.isEmpty()) {
+            read(keys);
         }
     }
 
@@ -74,15 +75,16 @@ final class RedisFollowings implements RedisChannels.Listener {
     }
 
     private void read(List<String> keys) {
-        Request request = Request.cmd(Command.MGET);
-        keys.forEach(request::arg);
+        // Unlike GET, it takes a key of another type for a missing one.
+        List<Keyed> requests =
+                keys.stream().map(key -> Keyed.of(Command.MGET, key)).toList();
         client.line()
-                .compose(line -> line.send(request))
+                .compose(line -> line.send(requests))
                 .onFailure(problem -> client.later(() -> keys.forEach(this::opened)))
                 .onSuccess(places -> {
                     for (int i = 0; i < keys.size(); i++) {
-                        if (places.get(i) != null) {
-                            told(keys.get(i), places.get(i));
+                        if (places.get(i).get(0) != null) {
+                            told(keys.get(i), places.get(i).get(0));
                         }
                     }
                 });

@@ -13,12 +13,16 @@ import io.windlass.edge.external.EngineStatus;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * One pipelined connection to Redis, shared by all requests. It closes when a reply times out or
  * shows that the server is no longer the master.
  */
 final class RedisLine {
+    /** The error with which a node of a cluster names the host and port of a key. */
+    static final Pattern REDIRECT = Pattern.compile("(?:MOVED|ASK) \\d+ (\\S*):(\\d+)");
+
     private static final int CONNECT_MILLIS = 3_000;
     private static final int REPLY_SECONDS = 5;
 
@@ -59,13 +63,16 @@ final class RedisLine {
                 .onFailure(problem -> client.close());
     }
 
-    boolean isClosed() {
-        return isClosed;
+    static boolean isLost(Future<RedisLine> line) {
+        return line.failed() || (line.succeeded() && line.result().isClosed);
     }
 
     /** Checks that Redis responds by reading a key that never exists. */
     Future<Response> check() {
-        return send(Request.cmd(Command.GET).arg(settings.position(0)));
+        return send(Request.cmd(Command.GET).arg(settings.prefix() + "partition/0"))
+                .recover(problem -> REDIRECT.matcher(problem.toString()).find()
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(problem));
     }
 
     /** The reply to a request; a reply that is an error fails the future. */

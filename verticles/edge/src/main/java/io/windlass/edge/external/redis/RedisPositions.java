@@ -3,8 +3,8 @@ package io.windlass.edge.external.redis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import io.windlass.edge.external.EngineStatus;
+import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
@@ -92,9 +92,9 @@ public final class RedisPositions implements Positions {
     }
 
     /** Sends the oldest queued locations; completes with their count. */
-    private Future<Integer> send(RedisLine line) {
+    private Future<Integer> send(RedisMasters line) {
         Map<String, Update> batch = take();
-        List<Request> requests = new ArrayList<>(2 * batch.size());
+        List<Keyed> requests = new ArrayList<>(2 * batch.size());
         batch.forEach((key, update) -> add(key, update, requests));
         if (requests.isEmpty()) {
             return Future.succeededFuture(batch.size());
@@ -132,14 +132,14 @@ public final class RedisPositions implements Positions {
         }
     }
 
-    private void add(String key, Update update, List<Request> requests) {
+    private void add(String key, Update update, List<Keyed> requests) {
         long millis = TimeUnit.NANOSECONDS.toMillis(update.endNanos() - clock.epochNanos());
         if (update.endNanos() == ERASED) {
-            requests.add(Request.cmd(Command.DEL).arg(key));
+            requests.add(Keyed.of(Command.DEL, key));
         } else if (millis > 0) {
             String json = text.write(update.thing(), update.step());
-            requests.add(Request.cmd(Command.SET).arg(key).arg(json).arg("PX").arg(millis));
-            requests.add(Request.cmd(Command.SPUBLISH).arg(key).arg(json));
+            requests.add(Keyed.of(Command.SET, key, json, "PX", millis));
+            requests.add(Keyed.of(Command.SPUBLISH, key, json));
         }
     }
 }

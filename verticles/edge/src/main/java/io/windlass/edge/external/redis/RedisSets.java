@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -67,45 +68,39 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
             onRead.accept(Optional.of(new Stretch(place, 0, List.of())));
             return;
         }
-        send(stretch(tenant, set, isAscending).arg(place).arg(count - 1), RedisSets::stretch, onRead);
+        send(stretch(tenant, set, isAscending).with(place, count - 1), RedisSets::stretch, onRead);
     }
 
     @Override
     public void after(
             int tenant, String set, boolean isAscending, Member last, int count, Consumer<Optional<Stretch>> onRead) {
-        Request request = stretch(tenant, set, isAscending)
-                .arg(isAscending ? 1 : -1)
-                .arg(count - 1)
-                .arg(last.name())
-                .arg(last.score());
+        Keyed request =
+                stretch(tenant, set, isAscending).with(isAscending ? 1 : -1, count - 1, last.name(), last.score());
         send(request, RedisSets::stretch, onRead);
     }
 
     @Override
     public void around(
             int tenant, String set, boolean isAscending, String member, int each, Consumer<Optional<Stretch>> onRead) {
-        Request request = stretch(tenant, set, isAscending).arg(each).arg(each).arg(member);
+        Keyed request = stretch(tenant, set, isAscending).with(each, each, member);
         send(request, RedisSets::stretch, onRead);
     }
 
     @Override
     public void find(int tenant, String set, List<String> members, Consumer<Optional<List<Member>>> onFound) {
-        Request request = Request.cmd(Command.ZMSCORE).arg(client.settings().key(tenant, set));
-        members.forEach(request::arg);
+        Keyed request = Keyed.of(Command.ZMSCORE, client.settings().key(tenant, set), members.toArray());
         send(request, scores -> found(members, scores), onFound);
     }
 
-    private Request stretch(int tenant, String set, boolean isAscending) {
-        return Request.cmd(Command.EVAL)
-                .arg(isAscending ? ASCENDING_STRETCH : STRETCH)
-                .arg(1)
-                .arg(client.settings().key(tenant, set));
+    private Keyed stretch(int tenant, String set, boolean isAscending) {
+        String key = client.settings().key(tenant, set);
+        return new Keyed(key, Request.cmd(Command.EVAL)).with(isAscending ? ASCENDING_STRETCH : STRETCH, 1, key);
     }
 
-    private <T> void send(Request request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
-        Request complete = Request.cmd(Command.ZCARD).arg(client.settings().complete());
+    private <T> void send(Keyed request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
+
         client.line()
-                .compose(line -> line.send(List.of(complete, request)))
+                .compose(line -> line.send(List.of(Keyed.of(Command.ZCARD, line.complete()), request)))
                 .compose(replies -> replies.get(0).toInteger() == partitions
                         ? Future.succeededFuture(reader.apply(replies.get(1)))
                         : Future.failedFuture("scores are missing"))

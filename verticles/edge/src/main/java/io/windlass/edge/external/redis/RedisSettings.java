@@ -2,6 +2,8 @@ package io.windlass.edge.external.redis;
 
 import io.vertx.core.net.TrustOptions;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * The Redis server to which scores are mirrored.
@@ -11,14 +13,14 @@ import java.util.Optional;
  * @param trust the authorities of {@code rediss://}, if they are not just those of the JVM
  */
 public record RedisSettings(String server, String prefix, Optional<TrustOptions> trust) {
-    /** The key that stores a partition's last mirrored sequence; it cannot collide with a set. */
-    String position(int partition) {
-        return prefix + "partition/" + partition;
-    }
+    private static final Pattern ADDRESS = Pattern.compile("(\\w+://(?:.*@)?)(\\[.*]|[^:/?]*)(?::\\d+)?(.*)");
 
-    /** The key of the sorted set that lists the fully mirrored partitions. */
-    String complete() {
-        return prefix + "complete";
+    /** Another node of the cluster, with the same login; an empty host is this one's. */
+    RedisSettings at(String host, String port) {
+        MatchResult own = ADDRESS.matcher(server).results().findFirst().orElseThrow();
+        String name = host.contains(":") ? "[" + host + "]" : host;
+        return new RedisSettings(
+                own.group(1) + (name.isEmpty() ? own.group(2) : name) + ":" + port + own.group(3), prefix, trust);
     }
 
     /** The key of a tenant's set. */

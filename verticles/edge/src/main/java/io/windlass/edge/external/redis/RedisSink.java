@@ -2,9 +2,9 @@ package io.windlass.edge.external.redis;
 
 import io.vertx.core.Future;
 import io.vertx.redis.client.Command;
-import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.windlass.edge.external.EngineStatus;
+import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -46,7 +46,7 @@ public final class RedisSink implements EventSink {
      *
      * @param line the connection that reported it
      */
-    private record Position(RedisLine line, long sequence) {}
+    private record Position(RedisMasters line, long sequence) {}
 
     /** Writes over the node's connection. */
     public RedisSink(RedisClient client) {
@@ -74,10 +74,10 @@ public final class RedisSink implements EventSink {
     }
 
     /** If Redis has an older position than before, no ranks are read until it has caught up. */
-    private Future<Long> position(RedisLine line, int partition) {
+    private Future<Long> position(RedisMasters line, int partition) {
         long expected = positions.getOrDefault(partition, new Position(line, 0)).sequence();
-        Request incomplete = Request.cmd(Command.ZREM).arg(settings.complete()).arg(partition);
-        return line.send(Request.cmd(Command.GET).arg(settings.position(partition)))
+        Keyed incomplete = Keyed.of(Command.ZREM, line.complete(), partition);
+        return line.send(Keyed.of(Command.GET, line.position(partition)))
                 .map(found -> found == null ? 0 : found.toLong())
                 .compose(known -> {
                     if (known >= expected) {
@@ -95,9 +95,8 @@ public final class RedisSink implements EventSink {
      */
     @Override
     public void caughtUp(int partition) {
-        Position position = positions.get(partition);
-        position.line()
-                .send(Request.cmd(Command.ZADD).arg(settings.complete()).arg(1).arg(partition));
+        RedisMasters line = positions.get(partition).line();
+        line.send(Keyed.of(Command.ZADD, line.complete(), 1, partition));
     }
 
     @Override
@@ -116,7 +115,7 @@ public final class RedisSink implements EventSink {
     }
 
     /** Writes {@code notices} in sequential batches. */
-    private Future<Void> write(RedisLine line, List<Told> notices) {
+    private Future<Void> write(RedisMasters line, List<Told> notices) {
         if (notices.isEmpty()) {
             return Future.succeededFuture();
         }
@@ -133,7 +132,7 @@ public final class RedisSink implements EventSink {
      * Retries each notice of a failed batch separately; completes with the keys that hold something
      * other than a sorted set, and fails with any other error.
      */
-    private Future<Set<String>> writeEach(RedisLine line, List<Told> batch) {
+    private Future<Set<String>> writeEach(RedisMasters line, List<Told> batch) {
         Set<String> refused = ConcurrentHashMap.newKeySet();
         List<Future<Response>> replies = batch.stream()
                 .map(told -> line.send(command(told)).recover(problem -> {
@@ -151,7 +150,7 @@ public final class RedisSink implements EventSink {
      * Warns once about each unwritable key. When such a key becomes writable, its older scores are
      * missing, so all scores are resent.
      */
-    private Future<Void> trackRefusedKeys(RedisLine line, List<Told> batch, Set<String> refused) {
+    private Future<Void> trackRefusedKeys(RedisMasters line, List<Told> batch, Set<String> refused) {
         for (String key : refused) {
             if (wrongTypeKeys.add(key)) {
                 LOG.warn(
@@ -171,21 +170,20 @@ public final class RedisSink implements EventSink {
     }
 
     /** Stores the new position; fails if the previous one shows that Redis has lost data. */
-    private Future<Void> advance(RedisLine line, Moment last) {
-        String key = settings.position(last.partition());
-        return line.send(Request.cmd(Command.SET).arg(key).arg(last.sequence()).arg("GET"))
-                .compose(before -> {
-                    Position now = new Position(line, last.sequence());
-                    Position expected = positions.put(last.partition(), now);
-                    return (before == null ? 0 : before.toLong()) >= expected.sequence()
-                            ? Future.succeededFuture()
-                            : restart(line, last.partition());
-                });
+    private Future<Void> advance(RedisMasters line, Moment last) {
+        String key = line.position(last.partition());
+        return line.send(Keyed.of(Command.SET, key, last.sequence(), "GET")).compose(before -> {
+            Position now = new Position(line, last.sequence());
+            Position expected = positions.put(last.partition(), now);
+            return (before == null ? 0 : before.toLong()) >= expected.sequence()
+                    ? Future.succeededFuture()
+                    : restart(line, last.partition());
+        });
     }
 
     /** Deletes the position, so that Redis gets everything again. */
-    private Future<Void> restart(RedisLine line, int partition) {
-        return line.send(Request.cmd(Command.DEL).arg(settings.position(partition)))
+    private Future<Void> restart(RedisMasters line, int partition) {
+        return line.send(Keyed.of(Command.DEL, line.position(partition)))
                 .compose(gone -> Future.failedFuture("Resending all scores to Redis"));
     }
 
@@ -194,17 +192,14 @@ public final class RedisSink implements EventSink {
         client.stop();
     }
 
-    private Request command(Told told) {
+    private Keyed command(Told told) {
         Notice.Score score = score(told);
         if (score.isDrop()) {
-            return Request.cmd(Command.UNLINK).arg(key(told));
+            return Keyed.of(Command.UNLINK, key(told));
         }
         return score.value().isPresent()
-                ? Request.cmd(Command.ZADD)
-                        .arg(key(told))
-                        .arg(score.value().get())
-                        .arg(score.member())
-                : Request.cmd(Command.ZREM).arg(key(told)).arg(score.member());
+                ? Keyed.of(Command.ZADD, key(told), score.value().get(), score.member())
+                : Keyed.of(Command.ZREM, key(told), score.member());
     }
 
     private String key(Told told) {
