@@ -96,6 +96,9 @@ class RedisClusterIT {
             String path = "/v1/leaderboards/b" + board;
             client.post(path + "/scores", "{\"user\":\"u%d\",\"score\":%d}".formatted(players, players))
                     .expect(200);
+        }
+        for (int board = 0; board < BOARDS; board++) {
+            String path = "/v1/leaderboards/b" + board;
             Await.untilAsserted(() -> client.get(path + "/users/u1").expect(200).has("/rank", "" + players));
         }
     }

@@ -2,6 +2,7 @@ package io.windlass.server.it.leaderboard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Got;
@@ -49,9 +50,10 @@ class LeaderboardIT {
             Client client = server.client();
             play(client, "one", "single");
             play(client, "all", "hash");
+            play(client, "ranged", "range");
             assertEquals(ranks(client, "one"), ranks(client, "all"));
             // when what a player has reported does not count any more, whichever partition has him
-            for (String board : List.of("one", "all")) {
+            for (String board : List.of("one", "all", "ranged")) {
                 String scores = "/v1/leaderboards/" + board + "/scores";
                 Got cheat =
                         client.post(scores, "{\"user\":\"u7\",\"delta\":1000}").expect(200);
@@ -74,6 +76,7 @@ class LeaderboardIT {
         }
         try (RunningServer server = launch.startReady()) {
             assertEquals(ranks(server.client(), "one"), ranks(server.client(), "all"));
+            assertEquals(ranks(server.client(), "one"), ranks(server.client(), "ranged"));
         }
     }
 
@@ -87,6 +90,9 @@ class LeaderboardIT {
             for (int node : cluster.nodes()) {
                 assertEquals(expected, view(cluster, node));
             }
+            play(cluster.client(3), "ranged", "range");
+            Map<String, Long> ranged = ranks(cluster.client(3), "ranged");
+
             // when a node is gone that leads it, or leads the other group
             int leader = cluster.leader();
             cluster.run("kill", Integer.toString(leader));
@@ -96,6 +102,7 @@ class LeaderboardIT {
             assertEquals(expected, view(cluster, left.get(0)));
             cluster.client(left.get(1)).post(BOARD + "/scores", report(7)).expect(200);
             assertEquals(expected, view(cluster, left.get(0)));
+            Await.untilAsserted(() -> assertEquals(ranged, ranks(cluster.client(left.get(0)), "ranged")));
             cluster.run("restart", Integer.toString(leader));
             assertEquals(expected, view(cluster, leader));
         }
@@ -128,7 +135,8 @@ class LeaderboardIT {
     }
 
     private static String open(String board, String partition) {
-        return "{\"id\":\"%s\",\"tie\":\"shared\",\"partition\":\"%s\"}".formatted(board, partition);
+        return "{\"id\":\"%s\",\"tie\":\"shared\",\"partition\":\"%s\",\"ranges\":[%s]}"
+                .formatted(board, partition, partition.equals("range") ? "5,15" : "");
     }
 
     /** Rank, score and the number of users who have both, for each rank. */

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Players see their leaderboard move. */
 class LiveLeaderboardIT {
@@ -40,7 +42,7 @@ class LiveLeaderboardIT {
 
     @BeforeAll
     static void start() throws IOException {
-        server = Launch.on(data).startReady();
+        server = Launch.on(data).with("groups.live.partitions=3").startReady();
         http = server.client();
     }
 
@@ -66,6 +68,43 @@ class LiveLeaderboardIT {
         messages.expect("{\"op\":\"rank\",\"user\":\"u1\",\"rank\":2,\"score\":5}");
         messages.expect("{\"op\":\"overtaken\",\"by\":\"u9\",\"rank\":2}");
         socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hash, []", "range, '[6,100]'"})
+    void aSpreadLeaderboardHasRanksInAnswersAndLiveUpdates(String id, String ranges) throws Exception {
+        String board = "/v1/leaderboards/" + id;
+        http.post("/v1/leaderboards", "{\"id\":\"%s\",\"partition\":\"%s\",\"ranges\":%s}".formatted(id, id, ranges))
+                .expect(201);
+        score(id, "me", 5);
+        Messages messages = new Messages();
+        watch(id + "?user=me", messages);
+        messages.await("\"op\":\"rank\"");
+
+        for (int i = 1; i <= 4; i++) {
+            String report = "{\"user\":\"u%d\",\"delta\":%d,\"event_id\":\"e\"}".formatted(i, 103 - i);
+            http.post(board + "/scores", report).expect(200).has("/rank", "" + i);
+            http.get(board).has("/total", "" + (i + 1)).has("/entries/" + i + "/user", "me");
+            assertEquals("true", http.post(board + "/scores", report).header("Idempotency-Replayed"));
+            messages.await("\"by\":\"u%d\",\"rank\":%d".formatted(i, i + 1));
+        }
+        http.post(board + "/scores/batch", "{\"scores\":[{\"user\":\"me\",\"delta\":500}]}")
+                .expect(200);
+        messages.await("\"rank\":1,\"score\":505");
+        http.post(board + "/seasons/1/end", "{}").expect(200);
+        messages.await("\"rank\":null");
+        http.delete(board).expect(200);
+        messages.await("deleted");
+    }
+
+    @Test
+    void theExampleOfAScoreIsTaken() {
+        open("example");
+        String at = "/paths/~1v1~1leaderboards~1{id}~1scores/post/requestBody/content/application~1json/example";
+        http.post(
+                        "/v1/leaderboards/example/scores",
+                        http.get("/openapi.json").json().at(at).toString())
+                .expect(200);
     }
 
     @Test

@@ -111,8 +111,10 @@ record EventCauses(Client http) {
 
     void seasonAndAlert() {
         post("/v1/leaderboards", "{'id':'chess'}");
-        post("/v1/leaderboards/chess/scores", "{'user':'ann','delta':5}");
+        String position = post("/v1/leaderboards/chess/scores", "{'user':'ann','delta':5}")
+                .at("/position");
         post("/v1/leaderboards/chess/seasons/1/end", "{}");
+        post("/v1/leaderboards/chess/users/ann/revoke?season=1", "{'from':'%s','reason':'a bot'}".formatted(position));
         String rules = "{'name':'g','interval':'1s','rules':[{'alert':'A','expr':'vector(1) > %d'}]}";
         send("PUT", "/v1/alert-rules/g", rules, 0);
         await("alert.firing");

@@ -7,10 +7,10 @@ import io.windlass.features.leaderboard.api.LeaderboardPacked;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
-import io.windlass.features.leaderboard.keyrules.KeyEvent;
 import io.windlass.features.leaderboard.resp.SortedSetCommands;
 import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.answer.Rejection;
@@ -73,7 +73,7 @@ public final class LeaderboardFeature implements WinnersDueWork {
 
     @Override
     public List<RowType<?>> tables() {
-        return Leaderboards.TABLES;
+        return Ranges.allTables();
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class LeaderboardFeature implements WinnersDueWork {
 
     @Override
     public List<MessageType<Event<Leaderboards>>> events() {
-        return KeyEvent.allTypes();
+        return BoardEndpoints.events();
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class LeaderboardFeature implements WinnersDueWork {
 
     @Override
     public List<String> webhookEvents() {
-        return List.of(Winners.SEASON_ENDED);
+        return List.of(Winners.SEASON_ENDED, Winners.SEASON_CORRECTED);
     }
 
     @Override

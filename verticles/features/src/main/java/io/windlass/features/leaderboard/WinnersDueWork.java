@@ -2,15 +2,20 @@ package io.windlass.features.leaderboard;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadCauses;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.ChannelFeature;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
-/** The part of the leaderboards' feature that tallies and announces the winners of a season. */
-interface WinnersDueWork extends Feature<Leaderboards> {
+/** The part of the leaderboards' feature that spans partitions, and announces the winners of a season. */
+interface WinnersDueWork extends ChannelFeature<Leaderboards> {
 
     @Override
     default List<Errand<Leaderboards>> errands(Leaderboards committed) {
@@ -25,5 +30,12 @@ interface WinnersDueWork extends Feature<Leaderboards> {
     @Override
     default Causes<Leaderboards> causes(List<Causes.Log<Leaderboards>> group) {
         return new SpreadCauses(group);
+    }
+
+    /** The items of a batch go without their ranks in all partitions. */
+    @Override
+    default Plan<Leaderboards> beforeBatch(
+            Map<Integer, Verb.Intent<Leaderboards>> intents, int first, ObjIntConsumer<Answer> onRefused) {
+        return partitions -> Plan.done(Plan.OK);
     }
 }

@@ -53,6 +53,7 @@ class LifecycleTest {
 
     private final LeaderboardFeature feature = new LeaderboardFeature(SortedSets.NONE, 0);
     private final CalledGroup<Leaderboards> group = CalledGroup.of(feature, 3);
+    private final Copies copies = new Copies(group);
     private final List<String> webhooks = new ArrayList<>();
 
     @AfterEach
@@ -81,7 +82,7 @@ class LifecycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"single", "hash"})
+    @ValueSource(strings = {"single", "hash", "range"})
     void aChangeKeepsWhatItOmitsAndObeysIfMatch(String partition) {
         open("partition", partition, "reset", "0 0 * * *", "time_zone", "Asia/Tokyo");
         String tag = Preconditions.tag(((Answer.Accepted) group.call("GET " + SETTINGS, "id", "race")).document());
@@ -101,7 +102,7 @@ class LifecycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"single", "hash"})
+    @ValueSource(strings = {"single", "hash", "range"})
     void aDeletedLeaderboardLeavesNoRowsAndNothingToItsSuccessor(String partition) {
         open("partition", partition);
         IntStream.range(0, 30).forEach(i -> report("u" + i, i, "name", "Old", "event_id", "e"));
@@ -165,11 +166,13 @@ class LifecycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"single", "hash"})
+    @ValueSource(strings = {"single", "hash", "range"})
     void textsStayUntilTheyAreClearedOrThePlayerIsRemoved(String partition) {
         open("partition", partition, "operator", "best");
         report("u1", 5, "name", "<Ann>", "metadata", Map.of("car", "red"));
         report("u1", 6);
+        has(call(TOP), "'name':'<Ann>'}");
+        report("u1", 6, "metadata", Map.of("car", "red"));
         report("u1", 1, "name", "Ann", "metadata", Map.of("car", "slow"));
         has(call(TOP), "'score':6,'subscore':0,'name':'Ann','metadata':{'car':'red'}}");
         report("u1", 6, "metadata", FieldType.NULL);
@@ -189,7 +192,7 @@ class LifecycleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"single", "hash"})
+    @ValueSource(strings = {"single", "hash", "range"})
     void eachEndOfASeasonIsAnnouncedOnce(String partition) {
         open("partition", partition, "order", "asc", "reset", "0 0 * * *");
         IntStream.range(0, 30).forEach(i -> report("u" + i, i));
@@ -221,6 +224,53 @@ class LifecycleTest {
         assertEquals(
                 IntStream.range(0, 10).mapToObj(i -> "" + (29 - i)).toList(), values(webhooks.toString(), "score"));
         assertEquals(0, rows("scores") + rows("remains"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"single, 30, false", "hash, 30, false", "range, 30, false", "hash, 600, true"})
+    void allWhoTieWithTheTenthWin(String partition, int ties, boolean isTruncated) {
+        open("partition", partition, "tie", "shared");
+        report("best", 30);
+        report("last", 1);
+        IntStream.range(0, ties).forEach(i -> report("u" + i, 9));
+        call(END, "season", "1");
+        settle();
+        has(webhooks.get(0), "'truncated':" + isTruncated);
+        int winners = values(webhooks.get(0), "user").size();
+        assertTrue(isTruncated ? winners > 100 && webhooks.get(0).length() < 16_000 : winners == ties + 1);
+    }
+
+    @Test
+    void aSeasonThatHasEndedKeepsItsTieRuleAndAnnouncesCorrections() {
+        open("tie", "shared");
+        report("a", 5);
+        String position = values(report("b", 5), "position").get(0);
+        call(END, "season", "1");
+        call("PUT " + SETTINGS, "tie", "dense");
+        call("PUT " + SETTINGS, "tie", "first");
+        assertEquals(List.of("1", "1"), values(call(TOP, "season", "1"), "rank"));
+        settle();
+        webhooks.clear();
+
+        call("POST " + BOARD + "/users/{user}/revoke", "user", "b", "from", position, "reason", "a bot", "season", "1");
+        call("DELETE " + BOARD + "/users/{user}", "user", "a", "season", "1");
+        settle();
+        assertEquals(List.of("1", "1"), values(webhooks.toString(), "season"));
+    }
+
+    @Test
+    void theTopTenOfRangesReadOnePartitionAndShowTheNewestName() {
+        open("partition", "range");
+        IntStream.range(0, 30).forEach(i -> report("u" + i, i));
+        call(END, "season", "1");
+        report("u29", 1, "name", "Ann");
+        assertEquals(List.of("2", "1"), values(call("GET " + BOARD + "/seasons"), "season"));
+
+        LiveRun<Leaderboards> empty = new LiveRun<>(feature);
+        var alone = new CalledGroup<>(feature, List.of(group.partitions().get(0), empty, empty));
+        has(
+                JsonText.of(alone.call(TOP, "id", "race", "limit", "10", "season", "1")),
+                "'total':30,'entries':[{'rank':1,'user':'u29','score':29,'subscore':0,'name':'Ann'}");
     }
 
     private void passADay() {
@@ -260,7 +310,11 @@ class LifecycleTest {
     }
 
     private void open(Object... settings) {
-        has(call("POST /v1/leaderboards", settings), "CREATED");
+        List<Object> all = new ArrayList<>(List.of(settings));
+        if (all.contains("range")) {
+            all.addAll(List.of("ranges", List.of(6L, 20L)));
+        }
+        has(call("POST /v1/leaderboards", all.toArray()), "CREATED");
     }
 
     private String report(String user, long score, Object... more) {
@@ -271,6 +325,7 @@ class LifecycleTest {
     }
 
     private String call(String words, Object... fields) {
+        copies.carry();
         return JsonText.of(group.call(
                 words, Stream.concat(Stream.of("id", "race"), Stream.of(fields)).toArray()));
     }

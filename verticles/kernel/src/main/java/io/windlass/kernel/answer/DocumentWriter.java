@@ -18,7 +18,7 @@ public interface DocumentWriter {
      */
     void decimal(String name, long units, int places);
 
-    /** A member that is a list of fixed-point decimals. */
+    /** A member that is a list of fixed-point decimals, or of whole numbers if {@code places} is 0. */
     void decimals(String name, List<Long> units, int places);
 
     /** A boolean member. */

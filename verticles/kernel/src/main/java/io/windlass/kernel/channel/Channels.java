@@ -84,7 +84,7 @@ public final class Channels {
     }
 
     /** The number of the newest message that {@code to} has acknowledged. */
-    long confirmed(int to) {
+    public long confirmed(int to) {
         return peers.word(Key.of(to), ChannelPeer.CONFIRMED, 0);
     }
 

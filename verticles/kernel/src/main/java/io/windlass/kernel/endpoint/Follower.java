@@ -5,7 +5,7 @@ import io.windlass.kernel.query.Watcher;
 import java.util.List;
 
 /**
- * A watcher that reads its updates from the log by long polling instead of inspecting rows. Its
+ * A watcher that reads its updates by long polling, from the log or from several partitions. Its
  * methods are called on the client's loop.
  *
  * @param <S> the state of the feature
@@ -20,5 +20,10 @@ public interface Follower<S> extends Watcher<S> {
     @Override
     default List<Document> news(S committed) {
         return found();
+    }
+
+    /** The pause between two polls, in which changes are coalesced. */
+    default long pauseMillis() {
+        return 0;
     }
 }

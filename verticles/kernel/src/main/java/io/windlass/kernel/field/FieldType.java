@@ -36,6 +36,19 @@ public interface FieldType<T> {
     /** The JSON Schema of the raw value. */
     Document schema();
 
+    /** Marks a field that excludes the example of another, so that example bodies leave it out. */
+    record Alternative<T>(FieldType<T> type) implements FieldType<T> {
+        @Override
+        public Read<T> read(String name, Object raw) {
+            return type.read(name, raw);
+        }
+
+        @Override
+        public Document schema() {
+            return type.schema();
+        }
+    }
+
     /** The type of {@link #NULL}; an enum, so that a relayed request can hold it. */
     enum Null {
         VALUE

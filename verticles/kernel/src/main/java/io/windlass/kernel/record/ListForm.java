@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The form of a list of records or texts.
+ * The form of a list of records, texts or whole numbers.
  *
  * @param item the form of an item
  * @param countMax the maximum number of items
@@ -43,6 +43,8 @@ record ListForm(ClientForm item, long countMax, String code) implements ClientFo
         List<?> values = (List<?>) value;
         if (item instanceof RecordForm form) {
             out.list(name, values.stream().map(form::document).toList());
+        } else if (!item.isText()) {
+            out.decimals(name, values.stream().map(Long.class::cast).toList(), 0);
         } else {
             out.texts(name, values.stream().map(String.class::cast).toList());
         }

@@ -13,7 +13,7 @@ public final class AnnouncedEvents {
     public static final List<String> NAMES = Stream.of(
                     names("reservation", "paid changed checked_in checked_out no_show cancelled"),
                     names("reservation", "refunded refund_failed disputed charged_back payment_failed"),
-                    names("leaderboard", "season_ended"),
+                    names("leaderboard", "season_ended season_corrected"),
                     names("payment", "succeeded failed cancelled refunded corrected"),
                     names("refund", "failed"),
                     names("dispute", "opened won lost closed"),

@@ -51,10 +51,12 @@ final class FieldSchema {
         return schema;
     }
 
-    /** An example body with all {@code fields}. */
+    /** An example body with all {@code fields} that go together. */
     static ObjectNode example(List<Field<?>> fields) {
         ObjectNode example = Schemas.object();
-        fields.forEach(field -> example.set(field.name(), example(field.type(), field.example())));
+        fields.stream()
+                .filter(field -> !(field.type() instanceof FieldType.Alternative))
+                .forEach(field -> example.set(field.name(), example(field.type(), field.example())));
         return example;
     }
 

@@ -42,12 +42,20 @@ final class FollowRun<S> implements Watch {
 
     /** Starts following; the first update is delivered after this method returns. */
     Watch begin() {
-        next();
+        poll();
         return this;
     }
 
     @Override
     public void next() {
+        if (follower.pauseMillis() == 0) {
+            poll();
+        } else {
+            vertx.setTimer(follower.pauseMillis(), timer -> poll());
+        }
+    }
+
+    private void poll() {
         if (!hasEnded) {
             service.run(feature, follower.next(), this::answered);
         }

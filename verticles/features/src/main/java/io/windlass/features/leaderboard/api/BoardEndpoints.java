@@ -9,9 +9,12 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.PlayerCommand;
+import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyrules.KeyEvent;
 import io.windlass.features.leaderboard.revocation.RevokeScores;
+import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -23,6 +26,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +95,13 @@ public final class BoardEndpoints {
     public static List<MessageType<Command<Leaderboards>>> commands() {
         List<MessageType<Command<Leaderboards>>> own =
                 MessageTypes.of(LeaderboardCommand.class, RevokeScores.class, KeyCommand.class);
-        return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
+        return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own), Ranges.CHANNELS.<Leaderboards>command()))
+                .toList();
+    }
+
+    public static List<MessageType<Event<Leaderboards>>> events() {
+        return Stream.concat(KeyEvent.allTypes().stream(), Stream.of(Ranges.CHANNELS.<Leaderboards>event()))
+                .toList();
     }
 
     /** Reads the partition that decides changes, so that the entity tags are the same. */
@@ -134,8 +144,10 @@ public final class BoardEndpoints {
     private static Read<Verb.Intent<Leaderboards>> remove(Request request) {
         String user = request.get(LeaderboardFields.USER_PATH);
         Player player = Player.of(request.tenant(), request.get(LeaderboardFields.ID), user);
-        return Read.good(new Verb.Intent<>(
-                SpreadNames.routeOf(request, user),
+        return Read.good(SpreadWrites.intent(
+                request,
+                user,
+                request.find(LeaderboardFields.SEASON),
                 new PlayerCommand.RemovePlayer(
                         player, request.find(LeaderboardFields.SEASON), SpreadNames.has(request))));
     }

@@ -7,7 +7,9 @@ import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.core.BoardAnswers.Partitioning;
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -19,6 +21,7 @@ import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.features.leaderboard.season.Cron;
+import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -77,7 +80,8 @@ public final class LeaderboardEndpoints {
                             LeaderboardFields.PARTITION,
                             LeaderboardFields.BACKEND,
                             LeaderboardFields.ORDER,
-                            LeaderboardFields.TIME_ZONE),
+                            LeaderboardFields.TIME_ZONE,
+                            LeaderboardFields.RANGES),
                     Optional.empty(),
                     new Verb.Run<>(
                             LeaderboardResults.LEADERBOARD,
@@ -121,7 +125,15 @@ public final class LeaderboardEndpoints {
     private static Read<Plan<Leaderboards>> readOpening(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.NEW_ID);
-        boolean isSpread = request.find(LeaderboardFields.PARTITION).orElse(false);
+        Partitioning partitioning = request.find(LeaderboardFields.PARTITION).orElse(Partitioning.SINGLE);
+        List<Long> bounds = request.find(LeaderboardFields.RANGES).orElse(List.of()).stream()
+                .sorted()
+                .distinct()
+                .toList();
+        if (bounds.isEmpty() == (partitioning == Partitioning.RANGE)) {
+            return Read.bad(FieldType.INVALID_FIELD, "ranges", "partition range needs ranges, and no other takes them");
+        }
+        boolean isSpread = partitioning != Partitioning.SINGLE;
         boolean isOutside = request.find(LeaderboardFields.BACKEND).orElse(false);
         if (isSpread && isOutside) {
             return Read.bad(
@@ -146,11 +158,14 @@ public final class LeaderboardEndpoints {
                 request.find(LeaderboardFields.ORDER).orElse(false),
                 request.find(LeaderboardFields.TIME_ZONE).orElse(Cron.UTC));
         Route home = Route.of(tenant, id);
-        return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation))
-                .then(() -> Plan.submit(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())));
+        return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds))
+                .then(() -> bounds.isEmpty()
+                        ? Plan.submit(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())
+                        : SpreadWrites.openRanges(request, creation, bounds, partitions)));
     }
 
-    private static Finding<Leaderboards> mayOpen(Leaderboards state, BoardCommand.CreateLeaderboard creation) {
+    private static Finding<Leaderboards> mayOpen(
+            Leaderboards state, BoardCommand.CreateLeaderboard creation, List<Long> bounds) {
         OpenLeaderboard command = creation.opening();
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
@@ -158,8 +173,8 @@ public final class LeaderboardEndpoints {
         Optional<Leaderboard> taken = state.find(BoardKeys.name(command.tenant(), command.id()))
                 .filter(existing -> command.rules().isSpread())
                 .filter(existing -> !existing.rules().isSpread());
-        return new Finding.Found<>(taken.map(
-                        existing -> command.differences(state, existing, creation.isAscending(), creation.zone()))
+        return new Finding.Found<>(taken.map(existing ->
+                        command.differences(state, existing, creation.isAscending(), creation.zone(), bounds))
                 .map(differs -> Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write))
                 .orElse(Answer.done()));
     }
@@ -176,14 +191,17 @@ public final class LeaderboardEndpoints {
         ScoreReport report = new ScoreReport(
                 delta.isPresent(), delta.or(() -> score).orElseThrow(), request.find(LeaderboardFields.SUBSCORE));
         ReportScore command = new ReportScore(player, report, SpreadNames.has(request));
-        Route route = SpreadNames.routeOf(request, player.user());
+
         Optional<CommandId> id = request.find(LeaderboardFields.EVENT_ID).map(CommandId::of);
         Optional<String> name = request.find(LeaderboardFields.NAME);
         Optional<List<Profile.Text>> metadata = request.find(LeaderboardFields.METADATA);
-        if (name.isPresent() || metadata.isPresent()) {
-            return Read.good(
-                    new Verb.Intent<>(route, PlayerCommand.report(command, id, new Profile.Change(name, metadata))));
-        }
-        return Read.good(new Verb.Intent<>(route, id.isPresent() ? new ReportEvent(id.get(), command) : command));
+        LeaderboardCommand plain = id.isPresent() ? new ReportEvent(id.get(), command) : command;
+        return Read.good(SpreadWrites.intent(
+                request,
+                player.user(),
+                Optional.empty(),
+                name.isPresent() || metadata.isPresent()
+                        ? PlayerCommand.report(command, id, new Profile.Change(name, metadata))
+                        : plain));
     }
 }

@@ -24,11 +24,12 @@ public final class LeaderboardGlossary {
                     opened_at: The time when the leaderboard was opened.
                     operator: The effect of a report: add, keep the best, set or subtract.
                     order: Whether the highest score wins (desc) or the lowest (asc).
-                    partition: Whether members are in a single partition or hashed over all.
+                    partition: Whether members are in a single partition, hashed over all, or divided by score range.
                     percentile: The percentage of the other users who rank below this user.
                     position: The position of the event in the log.
                     prefix: The start of the ids.
-                    rank: The rank, counted from 1.
+                    ranges: For partition range, the scores at which a new range begins.
+            rank: The rank, counted from 1.
                     reason: The reason for the revocation, for the audit trail.
                     reset: The times at which a new season begins, as a cron expression; null for \
                     never.

@@ -3,9 +3,11 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardView;
-import io.windlass.features.leaderboard.core.LeaderboardView.Standing;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.RankChange;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Watcher;
 import java.util.ArrayList;
@@ -20,8 +22,9 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private final Id128 leaderboard;
     private final Optional<Player> player;
     private Optional<Document> top = Optional.empty();
-    private Optional<Standing> standing = Optional.empty();
+    private Optional<Entry> standing = Optional.empty();
     private long changes;
+    private long rises;
 
     /** The leaderboard as last seen; empty at first, and while it is deleted. */
     private Optional<Leaderboard> seen = Optional.empty();
@@ -42,7 +45,8 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
         if (isFirst
                 ? found.isEmpty()
                 : seen.isPresent() && !found.map(Leaderboard::number).equals(seen.map(Leaderboard::number))) {
-            news.add(out -> out.text("op", "deleted"));
+            news.add(LeaderboardDocuments.gone());
+            standing = Optional.empty();
             top = Optional.empty();
         }
         isFirst = false;
@@ -57,57 +61,27 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
         if (now == changes && isSameSeason && seen.get().rules().equals(row.rules())) {
             return;
         }
-        // A new season must not be reported as being overtaken.
-        standing = isSameSeason ? standing : Optional.empty();
+
         changes = now;
         Document newTop = view.top(row).message();
         if (!top.equals(Optional.of(newTop))) {
             top = Optional.of(newTop);
             news.add(newTop);
         }
-        player.ifPresent(who -> look(view, row, who, news));
+        player.ifPresent(who -> look(view, row, who, isSameSeason, news));
     }
 
-    private void look(LeaderboardView view, Leaderboard row, Player who, List<Document> news) {
-        Optional<Standing> before = standing;
-        standing = view.standing(row, row.member(who));
-        boolean isSame = before.map(Standing::rank).equals(standing.map(Standing::rank))
-                && before.map(Standing::points).equals(standing.map(Standing::points))
-                && before.map(Standing::profile).equals(standing.map(Standing::profile));
-        if (isSame) {
-            return;
-        }
-        news.add(rank(who.user(), standing));
-        boolean hasFallen = before.isPresent()
-                && standing.isPresent()
-                && standing.get().points().equals(before.get().points())
-                && standing.get().rank() > before.get().rank();
-        if (hasFallen) {
-            long rank = standing.get().rank();
-            view.overtaker(row, row.member(who), before.get()).ifPresent(by -> news.add(overtaken(by, rank)));
-        }
-    }
-
-    private static Document rank(String user, Optional<Standing> standing) {
-        return out -> {
-            out.text("op", "rank");
-            out.text("user", user);
-            if (standing.isPresent()) {
-                out.number("rank", standing.get().rank());
-                out.number("score", standing.get().points().first());
-                standing.get().profile().write(out);
-            } else {
-                out.absent("rank");
-                out.absent("score");
-            }
-        };
-    }
-
-    private static Document overtaken(String by, long rank) {
-        return out -> {
-            out.text("op", "overtaken");
-            out.text("by", by);
-            out.number("rank", rank);
-        };
+    private void look(LeaderboardView view, Leaderboard row, Player who, boolean isSameSeason, List<Document> news) {
+        RankChange change = new RankChange(who.user(), standing, view.standing(row, row.member(who)));
+        standing = change.now();
+        change.tell(
+                standing.filter(own -> isSameSeason && change.hasFallen())
+                        .flatMap(own -> view.overtaker(
+                                row,
+                                own.points(),
+                                view.place(row, row.member(who)).orElseThrow(),
+                                rises)),
+                news);
+        rises = view.rises(row);
     }
 }

@@ -81,6 +81,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     public Optional<Event<Leaderboards>> usual(Leaderboards state, int index, Moment moment) {
         return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
                         && good.value().decide(state, moment) instanceof Outcome.Logged<Leaderboards> logged
+                        && logged.events().size() == 1
                 ? Optional.of(logged.events().get(0))
                 : Optional.empty();
     }

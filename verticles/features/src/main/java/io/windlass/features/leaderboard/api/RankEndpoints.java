@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.spread.SpreadFollower;
 import io.windlass.features.leaderboard.spread.SpreadRanks;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -145,6 +146,8 @@ public final class RankEndpoints {
         Optional<Player> player = request.find(LeaderboardFields.USER_QUERY).map(user -> Player.of(tenant, id, user));
         return Read.good(new Verb.Watching<>(
                 inquiry(request, Optional.empty(), ranks -> new Finding.Found<>(ranks.mayWatch())),
-                new LeaderboardWatcher(BoardKeys.name(tenant, id), player)));
+                SpreadFollower.serves(request)
+                        ? new SpreadFollower(request)
+                        : new LeaderboardWatcher(BoardKeys.name(tenant, id), player)));
     }
 }

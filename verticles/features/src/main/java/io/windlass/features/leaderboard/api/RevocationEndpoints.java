@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.revocation.ScoreHistory;
+import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -59,7 +60,12 @@ public final class RevocationEndpoints {
                 request.find(LeaderboardFields.SEASON),
                 request.get(LeaderboardFields.FROM),
                 request.get(LeaderboardFields.REASON));
-        return Read.good(partitions -> Plan.ask(route, history).then(() -> Plan.submit(route, history.command())));
+        return Read.good(partitions -> Plan.ask(route, history)
+                .then(() -> Plan.submit(SpreadWrites.intent(
+                        request,
+                        request.get(LeaderboardFields.USER_PATH),
+                        request.find(LeaderboardFields.SEASON),
+                        history.command()))));
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> history(Request request) {

@@ -59,6 +59,12 @@ public record Leaderboard(
     /** A deleted leaderboard had the same id. */
     public static final int RECREATED = 4;
 
+    /** Scores are copied to the partitions of their ranges. Since format 4. */
+    public static final int RANGED = 16;
+
+    /** Marks the result of {@link #twin}; never stored. */
+    private static final int TWIN = 256;
+
     public static final RowType<Leaderboard> ROWS = new Layout();
 
     /**
@@ -157,6 +163,21 @@ public record Leaderboard(
     /** Whether the lowest score wins. */
     public boolean isAscending() {
         return (flags & ASCENDING) != 0;
+    }
+
+    public boolean isRanged() {
+        return (flags & RANGED) != 0;
+    }
+
+    /** The view of a {@link #RANGED} season whose members are the copies that this partition has. */
+    public Leaderboard twin() {
+        return new Leaderboard(
+                number, tenant, rules, openedAtNanos, idReference, season - 1, NEVER, 0, 0, (flags & ~RANGED) | TWIN);
+    }
+
+    /** The key of a member's name: one for all seasons, except that each copy has its own. */
+    public Id128 nameKey(Id128 member) {
+        return (flags & TWIN) == 0 ? member(member, season) : member;
     }
 
     public boolean isDeleted() {

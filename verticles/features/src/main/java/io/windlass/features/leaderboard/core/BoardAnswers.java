@@ -29,11 +29,21 @@ public final class BoardAnswers {
         ASC
     }
 
-    enum Partitioning implements StoredCode {
+    /** The way in which the members of a leaderboard are divided. */
+    public enum Partitioning implements StoredCode {
         @Code(1)
         SINGLE,
         @Code(2)
-        HASH
+        HASH,
+        @Code(3)
+        RANGE;
+
+        static Partitioning of(Leaderboard row) {
+            if (row.isRanged()) {
+                return RANGE;
+            }
+            return row.rules().isSpread() ? HASH : SINGLE;
+        }
     }
 
     enum Backend implements StoredCode {
@@ -56,7 +66,10 @@ public final class BoardAnswers {
             @Property Order order,
             @Property(example = "UTC") String timeZone,
             @Property Partitioning partition,
-            @Property Backend backend)
+            @Property Backend backend,
+
+            @Property(example = "100", omitted = true, min = Long.MIN_VALUE)
+            Optional<List<Long>> ranges)
             implements RecordDocument {
         public static Settings of(Leaderboards state, Leaderboard row) {
             return new Settings(
@@ -67,8 +80,9 @@ public final class BoardAnswers {
                     row.openedAtNanos(),
                     row.isAscending() ? Order.ASC : Order.DESC,
                     state.lifecycle().zoneOf(row),
-                    row.rules().isSpread() ? Partitioning.HASH : Partitioning.SINGLE,
-                    row.rules().isOutside() ? Backend.REDIS : Backend.EMBEDDED);
+                    Partitioning.of(row),
+                    row.rules().isOutside() ? Backend.REDIS : Backend.EMBEDDED,
+                    state.ranges.division(row).map(Ranges.Division::bounds));
         }
     }
 
@@ -108,7 +122,7 @@ public final class BoardAnswers {
             return new Seasons(
                     id,
                     listed,
-                    last.before() == 0 ? Optional.empty() : Optional.of(Integer.toString(last.ordinal() - 1)));
+                    last.ordinal() == 1 ? Optional.empty() : Optional.of(Integer.toString(last.ordinal() - 1)));
         }
     }
 

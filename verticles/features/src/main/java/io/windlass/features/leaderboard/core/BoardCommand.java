@@ -17,6 +17,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -78,6 +79,10 @@ public sealed interface BoardCommand extends LeaderboardCommand {
     @Message(value = 0x020A, format = 3)
     record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone)
             implements LeaderboardCommand, AddsRows {
+        int flags() {
+            return isAscending ? Leaderboard.ASCENDING : 0;
+        }
+
         /** This command, or one that every release knows if that says the same. */
         public Command<Leaderboards> inOldestFormat() {
             return isAscending || !zone.equals(Cron.UTC) ? this : opening;
@@ -89,6 +94,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
                     state,
                     isAscending,
                     zone,
+                    List.of(),
                     numbered -> new BoardEvent.LeaderboardCreated(
                             Cron.end(opening.reset(), zone, moment.timeNanos()),
                             new CreateLeaderboard(numbered, isAscending, zone)));
@@ -120,6 +126,14 @@ public sealed interface BoardCommand extends LeaderboardCommand {
             if (!row.rules().isRankedHere() && tie.orElse(Tie.SHARED) != Tie.SHARED) {
                 return Outcome.answered(LeaderboardFields.TIE_NOT_SHARED);
             }
+            Outcome<Leaderboards> changed = change(state, row, moment);
+            return tie.filter(other -> other != row.rules().tie()).isPresent()
+                            && changed instanceof Outcome.Logged<Leaderboards> logged
+                    ? logged.preferablyWith(new BoardEvent.SeasonTiesKept(row.number(), this))
+                    : changed;
+        }
+
+        private Outcome<Leaderboards> change(Leaderboards state, Leaderboard row, Moment moment) {
             String oldReset = state.resetOf(row);
             String oldZone = state.lifecycle().zoneOf(row);
             if (reset.orElse(oldReset).equals(oldReset) && zone.orElse(oldZone).equals(oldZone)) {

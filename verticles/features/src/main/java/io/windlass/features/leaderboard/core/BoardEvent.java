@@ -20,7 +20,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             Lifecycle lifecycle = state.lifecycle();
-            Leaderboard row = lifecycle.open(cause.opening(), cause.isAscending(), endsAtNanos, moment);
+            Leaderboard row = lifecycle.open(cause.opening(), cause.flags(), endsAtNanos, moment);
             lifecycle.setZone(row, cause.zone());
         }
 
@@ -103,6 +103,16 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public Command<Leaderboards> cause(Leaderboards state) {
             return request.isPresent() ? request.get() : new CloseSeason(leaderboard, season);
+        }
+    }
+
+    /** The seasons that have ended keep their tie rule. A {@link LeaderboardChanged} follows. */
+    @Message(value = 0x02BA, format = 4)
+    record SeasonTiesKept(long leaderboard, BoardCommand.ChangeLeaderboard cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.lifecycle().keepTies(state.leaderboard(leaderboard));
         }
     }
 }

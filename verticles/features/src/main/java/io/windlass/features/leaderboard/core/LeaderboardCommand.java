@@ -17,9 +17,16 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 BoardCommand.CreateLeaderboard,
                 PlayerCommand,
                 Remains.ClearRemains,
+                RangeCommand,
                 WinnersCommand {
     /** The event that deletes a leaderboard which is not spread. */
     static Event<Leaderboards> deletion(Leaderboard row, String id) {
         return new BoardEvent.LeaderboardDeleted(row.number(), new BoardCommand.DeleteLeaderboard(row.tenant(), id, 0));
+    }
+
+    /** A spread leaderboard needs the plan of a write in a single partition too. */
+    @Override
+    default boolean isAlwaysPlanned() {
+        return true;
     }
 }

@@ -173,7 +173,7 @@ public final class LeaderboardDocuments {
     }
 
     /** The message that sends the top entries to watchers. */
-    static Document top(List<Entry> entries) {
+    public static Document top(List<Entry> entries) {
         List<Document> members = entries(entries);
         return out -> {
             out.text("op", "top");
@@ -196,5 +196,10 @@ public final class LeaderboardDocuments {
             Pages.write(out, next);
             out.flag("truncated", isTruncated);
         };
+    }
+
+    /** The message for watchers of a leaderboard that is gone. */
+    public static Document gone() {
+        return out -> out.text("op", "deleted");
     }
 }

@@ -13,4 +13,7 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 PlayerCommand.ProfileSet,
                 PlayerCommand.PlayerRemoved,
                 Remains.RemainsCleared,
+                RangeCommand.RangesOpened,
+                RangeCommand.ScoreCopied,
+                PlayerCommand.LateRemovalNoted,
                 WinnersCommand.WinnersEvent {}

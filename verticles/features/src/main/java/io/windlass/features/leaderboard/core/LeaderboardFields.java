@@ -57,8 +57,8 @@ public final class LeaderboardFields {
     public static final Field<Boolean> ORDER = Field.optional(
             "order", FieldTypes.choice(List.of(false, true), isAscending -> isAscending ? "asc" : "desc"), "desc");
 
-    public static final Malformed TIE_NOT_SHARED =
-            new Malformed(FieldType.INVALID_FIELD, TIE.name(), "partition hash and backend redis need tie shared");
+    public static final Malformed TIE_NOT_SHARED = new Malformed(
+            FieldType.INVALID_FIELD, TIE.name(), "partition hash or range and backend redis need tie shared");
 
     public static final Field<String> NAME = Field.optional(
             "name", new Clearable<>(FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX), "Ann");
@@ -70,9 +70,13 @@ public final class LeaderboardFields {
 
     public static final Field<Long> SEASON_PATH = Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
 
-    /** Whether members are distributed over all partitions by the hash of the user id. */
-    public static final Field<Boolean> PARTITION = Field.optional(
-            "partition", FieldTypes.choice(List.of(false, true), isSpread -> isSpread ? "hash" : "single"), "single");
+    public static final Field<BoardAnswers.Partitioning> PARTITION = Field.optional(
+            "partition",
+            FieldTypes.choice(List.of(BoardAnswers.Partitioning.values()), BoardAnswers.Partitioning::word),
+            "single");
+
+    public static final Field<List<Long>> RANGES =
+            Field.optional("ranges", new FieldType.Alternative<>(FieldTypes.list(SCORE_TYPE, 100)), "[100,1000]");
 
     /** Whether an external engine computes the ranks. */
     public static final Field<Boolean> BACKEND = Field.optional(
@@ -84,7 +88,7 @@ public final class LeaderboardFields {
 
     public static final Field<String> ID = Field.path("id", ID_TYPE, "chess");
     public static final Field<String> USER = Field.body("user", ID_TYPE, "u1");
-    public static final Field<Long> SCORE = Field.optional("score", SCORE_TYPE, "120");
+    public static final Field<Long> SCORE = Field.optional("score", new FieldType.Alternative<>(SCORE_TYPE), "120");
     public static final Field<Long> DELTA =
             Field.optional("delta", FieldTypes.whole(-Long.MAX_VALUE, Long.MAX_VALUE), "5");
     public static final Field<Long> SUBSCORE = Field.optional("subscore", SCORE_TYPE, "7");
@@ -154,8 +158,8 @@ public final class LeaderboardFields {
     private static Read<String> reset(String name, Object raw) {
         return raw instanceof String text
                         && text.length() <= RESET_CHARS_MAX
-                        && Cron.read(text).isPresent()
-                ? Read.good(text)
+                        && Cron.read(Cron.numbered(text)).isPresent()
+                ? Read.good(Cron.numbered(text))
                 : Read.bad(FieldType.INVALID_FIELD, name, name + " must be a cron expression, for example 0 0 1 * *");
     }
 

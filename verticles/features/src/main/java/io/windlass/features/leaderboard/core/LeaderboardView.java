@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.base.collect.RankTree;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Tie;
@@ -35,7 +34,7 @@ public final class LeaderboardView implements RowFollower {
 
     private final Leaderboards state;
     private final Rows<Score> scores;
-    private final BySecondPoints order = new BySecondPoints();
+    private final BySecondPoints order;
 
     /** Indexed by season number. */
     private final List<Ranking> rankings = new ArrayList<>();
@@ -63,9 +62,9 @@ public final class LeaderboardView implements RowFollower {
             return new Entry(other, user, points, profile);
         }
 
-        /** Sorts by score alone, the best first. The sort is stable. */
+        /** Sorts by points, the best first. The sort is stable. */
         public static List<Entry> sorted(List<Entry> entries, boolean isAscending) {
-            Comparator<Entry> order = Comparator.comparingLong(one -> one.points.first());
+            Comparator<Entry> order = Comparator.comparing(Entry::points, Points.ORDER);
             return entries.stream()
                     .sorted(isAscending ? order : order.reversed())
                     .toList();
@@ -76,19 +75,12 @@ public final class LeaderboardView implements RowFollower {
             List<Entry> ranked = new ArrayList<>();
             for (Entry entry : sorted(entries, isAscending)) {
                 int before = ranked.size() - 1;
-                boolean isLevel = before >= 0 && ranked.get(before).points.first() == entry.points.first();
+                boolean isLevel = before >= 0 && ranked.get(before).points.equals(entry.points);
                 ranked.add(entry.ranked(isLevel ? ranked.get(before).rank : ranked.size() + 1L));
             }
             return ranked;
         }
     }
-
-    /**
-     * The rank and the points of a user at the time of a look-up.
-     *
-     * @param rises the value of {@link RecentGains#count} at that time
-     */
-    public record Standing(long rank, Points points, Profile profile, long rises) {}
 
     /**
      * The cached top entries, valid while the ranking's change count equals {@code changes}.
@@ -101,7 +93,13 @@ public final class LeaderboardView implements RowFollower {
     LeaderboardView(Leaderboards state, Rows<Score> scores) {
         this.state = state;
         this.scores = scores;
+        this.order = new BySecondPoints(scores);
         scores.follow(this);
+    }
+
+    @Override
+    public void settled() {
+        state.news.settled();
     }
 
     @Override
@@ -175,8 +173,9 @@ public final class LeaderboardView implements RowFollower {
         if (row < 0) {
             return OptionalLong.empty();
         }
-        Tie tie = state.leaderboard(leaderboard).rules().tie();
+
         int season = Score.season(scores.wordAt(row, Score.OWNERS));
+        Tie tie = state.lifecycle().tie(state.leaderboard(leaderboard), season);
         return OptionalLong.of(ranking(season).rank(tie, merit(row), row));
     }
 
@@ -196,7 +195,7 @@ public final class LeaderboardView implements RowFollower {
         List<Entry> entries = new ArrayList<>();
         ranking(leaderboard.season())
                 .read(
-                        leaderboard.rules().tie(),
+                        state.lifecycle().tie(leaderboard, leaderboard.season()),
                         from,
                         limit,
                         (rank, row) -> entries.add(entry(leaderboard, rank, row)));
@@ -220,12 +219,12 @@ public final class LeaderboardView implements RowFollower {
         return row;
     }
 
-    /** Numbers that rise with the places, as {@link BySecondPoints} has them; partitions break ties first. */
+    /** Numbers that rise with the places, as {@link BySecondPoints} has them; partitions break ties of points. */
     public List<Long> sortKey(Leaderboard leaderboard, long partition, int place) {
         int row = ranking(leaderboard.season()).memberAt(place);
         long reached = scores.wordAt(row, Score.REACHED_AT);
         long second = Score.merit(scores.wordAt(row, Score.SECOND), reached);
-        return List.of(~merit(row), partition, ~second, reached, scores.wordAt(row, Score.OWNERS));
+        return List.of(~merit(row), ~second, partition, reached, scores.wordAt(row, Score.OWNERS));
     }
 
     /** The number of changes of a leaderboard. */
@@ -250,32 +249,27 @@ public final class LeaderboardView implements RowFollower {
     }
 
     /** The current rank and points of a member. */
-    public Optional<Standing> standing(Leaderboard leaderboard, Id128 member) {
+    public Optional<Entry> standing(Leaderboard leaderboard, Id128 member) {
         OptionalLong rank = rank(leaderboard.number(), member);
-        if (rank.isEmpty()) {
-            return Optional.empty();
-        }
-        long rises = ranking(leaderboard.season()).rises().count();
-        return Optional.of(new Standing(
-                rank.getAsLong(),
-                points(row(member)),
-                state.profiles().isEmpty() ? Profile.NONE : state.profiles().of(leaderboard, member),
-                rises));
+        return rank.isEmpty() ? Optional.empty() : Optional.of(entry(leaderboard, rank.getAsLong(), row(member)));
+    }
+
+    /** The number of a season's {@link RecentGains}, which are kept from the first call on. */
+    public long rises(Leaderboard leaderboard) {
+        return ranking(leaderboard.season()).rises().count();
     }
 
     /**
-     * Returns the user who most recently overtook {@code member}; empty if no one did or the gain
-     * has dropped out of {@link RecentGains}.
+     * Returns the last user who has risen from below {@code points} to ahead of {@code place}, from gain {@code since}
+     * on.
      */
-    public Optional<String> overtaker(Leaderboard leaderboard, Id128 member, Standing before) {
+    public Optional<String> overtaker(Leaderboard leaderboard, Points points, int place, long since) {
         Ranking ranking = ranking(leaderboard.season());
         RecentGains rises = ranking.rises();
-        int row = row(member);
-        long score = merit(row);
-        int place = ranking.place(score, row);
-        for (long i = rises.count() - 1; i >= rises.oldest(before.rises()); i--) {
+        long score = leaderboard.isAscending() ? ~points.first() : points.first();
+        for (long i = rises.count() - 1; i >= rises.oldest(since); i--) {
             int other = rises.member(i);
-            boolean wasBehind = other != row && other != RecentGains.NOBODY && rises.before(i) < score;
+            boolean wasBehind = other != RecentGains.NOBODY && rises.before(i) < score;
             if (wasBehind && isAhead(ranking, other, place)) {
                 return Optional.of(user(other));
             }
@@ -290,6 +284,22 @@ public final class LeaderboardView implements RowFollower {
     /** Counts the members with a better score than {@code score}. */
     public int above(Leaderboard leaderboard, long score) {
         return ranking(leaderboard.season()).above(leaderboard.isAscending() ? ~score : score);
+    }
+
+    /** Counts the members with better points, and with equal ones if {@code withTies}. */
+    public int ahead(Leaderboard leaderboard, Points points, boolean withTies) {
+        int low = above(leaderboard, points.first());
+        int high = from(leaderboard, points.first());
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int sign = Points.ORDER.compare(points(ranking(leaderboard.season()).memberAt(middle)), points);
+            if (sign == 0 ? withTies : (sign < 0) == leaderboard.isAscending()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /** Counts the members with {@code score} or a better one. */
@@ -322,7 +332,7 @@ public final class LeaderboardView implements RowFollower {
                 .distinct()
                 .sorted(Comparator.comparingInt(row -> all.place(merit(row), row)))
                 .toList();
-        RankCount ranks = new RankCount(leaderboard.rules().tie(), order, 0, 1);
+        RankCount ranks = new RankCount(state.lifecycle().tie(leaderboard, leaderboard.season()), order, 0, 1);
         List<Entry> entries = new ArrayList<>();
         for (int row : rows) {
             entries.add(entry(leaderboard, entries.isEmpty() ? ranks.first(row) : ranks.next(row), row));
@@ -371,28 +381,5 @@ public final class LeaderboardView implements RowFollower {
             rankings.add(new Ranking(order));
         }
         return rankings.get((int) season);
-    }
-
-    /** Breaks ties by the better sub-score, the earlier event, then the user reference, which no purge changes. */
-    private final class BySecondPoints implements RankTree.Order {
-        @Override
-        public boolean isBefore(int member, int other) {
-            long second = scores.wordAt(member, Score.SECOND);
-            long otherSecond = scores.wordAt(other, Score.SECOND);
-            long reached = scores.wordAt(member, Score.REACHED_AT);
-            if (second != otherSecond) {
-                return Score.merit(second, reached) > Score.merit(otherSecond, reached);
-            }
-            long otherReached = scores.wordAt(other, Score.REACHED_AT);
-            return reached != otherReached
-                    ? reached < otherReached
-                    : scores.wordAt(member, Score.OWNERS) < scores.wordAt(other, Score.OWNERS);
-        }
-
-        @Override
-        public boolean isLevel(int member, int other) {
-            return scores.wordAt(member, Score.FIRST) == scores.wordAt(other, Score.FIRST)
-                    && scores.wordAt(member, Score.SECOND) == scores.wordAt(other, Score.SECOND);
-        }
     }
 }

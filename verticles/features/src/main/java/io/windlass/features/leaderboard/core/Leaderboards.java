@@ -16,6 +16,8 @@ import io.windlass.features.leaderboard.score.ScoreChange;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.ClosedSeasons;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -34,7 +36,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** The leaderboards of one partition. */
-public final class Leaderboards {
+public final class Leaderboards implements ChannelState {
     static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
     private static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
 
@@ -57,11 +59,13 @@ public final class Leaderboards {
 
     public final NameIndex<Leaderboard> byName = new NameIndex<>(
             row -> Optional.of(leaderboard(row + 1L)).filter(one -> !one.isDeleted()), Leaderboard::tenant, this::idOf);
+    public final Ranges ranges;
+    public final BoardNews news = new BoardNews(this);
     private final Rows<Leaderboard> leaderboards;
     private final Leaderboard.Finder finder;
 
     private final Rows<Season> seasons;
-    private final Rows<ClosedSeason> closedSeasons;
+
     private final Rows<Score> scores;
     private final Rows<DecidedId> events;
     private final ByteStore bytes;
@@ -87,7 +91,7 @@ public final class Leaderboards {
         this.finder = new Leaderboard.Finder(source.rows(NAMES), leaderboards);
 
         this.seasons = source.rows(Season.ROWS);
-        this.closedSeasons = source.rows(ClosedSeason.ROWS);
+
         this.scores = source.rows(Score.ROWS);
         this.events = source.rows(EVENTS);
         this.bytes = source.bytes();
@@ -98,9 +102,11 @@ public final class Leaderboards {
         this.profiles = new Profiles(source);
         this.winners = new Winners(this, source);
         this.keys = new Keyspace(source);
+        this.ranges = new Ranges(this, source);
+        leaderboards.follow(news);
         leaderboards.follow(ends);
         leaderboards.follow(byName);
-        closedSeasons.follow(closed);
+        source.rows(ClosedSeason.ROWS).follow(closed);
     }
 
     /** The external ranking engine. */
@@ -116,6 +122,11 @@ public final class Leaderboards {
     /** Opens, changes and deletes leaderboards, and ends their seasons. */
     public Lifecycle lifecycle() {
         return lifecycle;
+    }
+
+    @Override
+    public Channels channels() {
+        return ranges.channels;
     }
 
     /** The rows that deleted leaderboards have left. */
@@ -225,7 +236,7 @@ public final class Leaderboards {
         for (long next = leaderboard.season(); next != 0 && found.size() < limit; ) {
             Season season = season(next);
             found.add(season);
-            next = season.before();
+            next = (leaderboard.isRanged() ? season(next - 1) : season).before();
         }
         return found;
     }
@@ -241,7 +252,7 @@ public final class Leaderboards {
     }
 
     boolean hasRoomForSeason() {
-        return seasons.count() < Score.SEASONS_MAX;
+        return seasons.count() + 1 < Score.SEASONS_MAX;
     }
 
     /** The score of a player in the season of a leaderboard. */
@@ -340,22 +351,19 @@ public final class Leaderboards {
         score(leaderboard, player).ifPresent(row -> {
             scores.put(row.having(Held.NOTHING));
             profiles.remove(leaderboard, player);
+            ranges.changed(leaderboard, row.member(), Optional.of(row));
+            ranges.renamed(leaderboard, player);
         });
     }
 
     /** Restores the score that a player had before the revoked events. */
     public void revoke(long leaderboard, long season, Id128 member, Held restored, long sequence) {
         leaderboards.put(leaderboard(leaderboard).revoked(sequence));
-        scores.put(row(member).orElseThrow().having(restored));
+        Score lost = row(member).orElseThrow();
+        scores.put(lost.having(restored));
         profiles.removeMetadata(member);
-        amend(leaderboard, season, sequence);
-    }
-
-    /** Has the final standings of a season written again, if it is closed. */
-    void amend(long leaderboard, long season, long sequence) {
-        if (closedSeasons.contains(Key.of(season))) {
-            closedSeasons.put(new ClosedSeason(season, leaderboard, sequence));
-        }
+        ranges.changed(leaderboard(leaderboard), member, Optional.of(lost));
+        lifecycle.amend(leaderboard, season, sequence);
     }
 
     /**
@@ -363,7 +371,7 @@ public final class Leaderboards {
      *
      * @param user the user id; required if the member has no row yet
      */
-    private void place(Leaderboard leaderboard, Id128 member, Optional<String> user, Points points, long sequence) {
+    void place(Leaderboard leaderboard, Id128 member, Optional<String> user, Points points, long sequence) {
         Optional<Score> row = scores.find(Key.of(member));
         Optional<Score> before = row.filter(Score::isRanked);
         boolean isSame = before.isPresent() && before.get().points().equals(points);
@@ -375,6 +383,7 @@ public final class Leaderboards {
                 row.isPresent() ? row.get().userReference() : store(user.orElseThrow()),
                 leaderboard.rules().isOutside(),
                 leaderboard.isAscending()));
+        ranges.changed(leaderboard, member, before);
     }
 
     long store(String text) {

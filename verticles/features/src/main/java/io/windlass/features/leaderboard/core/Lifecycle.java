@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
+import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.season.Season;
@@ -20,10 +21,10 @@ import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -38,7 +39,14 @@ public final class Lifecycle {
     private final Records<Long, Successor> successors;
     private final Records<Long, Zone> zones;
     private final Records<Long, SpreadChange> changes;
+    private final Records<Long, SeasonTie> ties;
     private final ByteStore bytes;
+
+    /** The tie rule of a season that ended before its leaderboard got another. */
+    record SeasonTie(long season, Tie tie) {
+        static final RecordTable<Long, SeasonTie> ROWS =
+                RecordTable.of("leaderboard-season-ties", Long.class, SeasonTie.class);
+    }
 
     /** The newest leaderboard with the id of a deleted one, to which the name still leads. */
     record Successor(long first, long newest) {
@@ -72,6 +80,7 @@ public final class Lifecycle {
         this.successors = Successor.ROWS.in(source);
         this.zones = Zone.ROWS.in(source);
         this.changes = SpreadChange.ROWS.in(source);
+        this.ties = SeasonTie.ROWS.in(source);
         this.bytes = source.bytes();
     }
 
@@ -106,7 +115,9 @@ public final class Lifecycle {
 
     /** The end of a season that begins now. For decisions only, see {@link Cron#end}. */
     long nextEnd(Leaderboard row, Moment moment) {
-        return Cron.end(state.resetOf(row), zoneOf(row), moment.timeNanos());
+        // Copies wait for their season, so a partition that was down makes up for each reset.
+        long from = row.isRanged() && row.endsAtNanos() != Leaderboard.NEVER ? row.endsAtNanos() : Long.MAX_VALUE;
+        return Cron.end(state.resetOf(row), zoneOf(row), Math.min(from, moment.timeNanos()));
     }
 
     /** The number of openings and other changes of spread leaderboards. */
@@ -130,19 +141,20 @@ public final class Lifecycle {
 
     /** The table of the spread leaderboards, for edges. */
     public SpreadNames spreadNames() {
-        Set<Id128> all = new HashSet<>();
-        Set<Id128> ascending = new HashSet<>();
-        for (long number = 1; number <= spread.count(); number++) {
-            Leaderboard row = spread(number);
-            if (!row.isDeleted()) {
-                Id128 name = BoardKeys.name(row.tenant(), state.idOf(row));
-                all.add(name);
-                if (row.isAscending()) {
-                    ascending.add(name);
-                }
-            }
-        }
-        return new SpreadNames(spread.count() + SpreadNames.FIRST, Set.copyOf(all), Set.copyOf(ascending));
+        return new SpreadNames(
+                spread.count() + SpreadNames.FIRST,
+                Set.copyOf(spreadNames(row -> true)),
+                Set.copyOf(spreadNames(Leaderboard::isAscending)),
+                spreadNames(Leaderboard::isRanged));
+    }
+
+    private List<Id128> spreadNames(Predicate<Leaderboard> isWanted) {
+        return LongStream.rangeClosed(1, spread.count())
+                .mapToObj(this::spread)
+                .filter(row -> !row.isDeleted() && isWanted.test(row))
+                .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)))
+                .distinct()
+                .toList();
     }
 
     /** Returns, in order, the commands that repeat the changes numbered above {@code after}. */
@@ -159,7 +171,11 @@ public final class Lifecycle {
         Optional<SpreadChange> change = changes.find(number);
         if (change.isEmpty()) {
             OpenLeaderboard opening = new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
-            return new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row)).inOldestFormat();
+            var creation = new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row));
+            return row.isRanged()
+                    ? new RangeCommand.OpenRanges(
+                            creation, state.ranges.division(row).orElseThrow(), Optional.of(row.openedAtNanos()))
+                    : creation.inOldestFormat();
         }
         if (change.get().isDeletion) {
             return new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
@@ -200,15 +216,17 @@ public final class Lifecycle {
 
     /** Opens a leaderboard on which the highest score wins, and which resets in UTC. */
     void open(OpenLeaderboard command, Moment moment) {
-        open(command, false, Cron.end(command.reset(), Cron.UTC, moment.timeNanos()), moment);
+        open(command, 0, Cron.end(command.reset(), Cron.UTC, moment.timeNanos()), moment);
     }
 
     /** Returns the new row. A single-partition leaderboard with the id becomes spread. */
-    Leaderboard open(OpenLeaderboard command, boolean isAscending, long endNanos, Moment moment) {
+    Leaderboard open(OpenLeaderboard command, int flags, long endNanos, Moment moment) {
         Id128 name = BoardKeys.name(command.tenant(), command.id());
         state.keys().removeExpiry(name);
-        // Its scores are marked with their order.
-        state.find(name).filter(row -> row.isAscending() != isAscending).ifPresent(this::delete);
+        // Its scores are marked with their order, and have no copies.
+        state.find(name)
+                .filter(row -> (row.flags() & Leaderboard.ASCENDING) != flags)
+                .ifPresent(this::delete);
         Optional<Leaderboard> existing = state.find(name);
         long number = existing.map(Leaderboard::number).orElse(leaderboards.count() + 1);
         if (command.spread() > 0) {
@@ -218,8 +236,7 @@ public final class Lifecycle {
             leaderboards.put(existing.get().with(command.rules()));
             return state.leaderboard(number);
         }
-        long season = state.nextSeason();
-        seasons.put(new Season(season, 1, 0, moment.timeNanos(), 0));
+        long season = beginSeason(flags, 1, 0, moment);
         Optional<NamedRow> first = names.find(Key.of(name));
         first.ifPresentOrElse(
                 row -> successors.put(new Successor(row.handle(), number)),
@@ -234,7 +251,7 @@ public final class Lifecycle {
                 endNanos,
                 command.reset().isEmpty() ? 0 : state.store(command.reset()),
                 0,
-                (isAscending ? Leaderboard.ASCENDING : 0) | (first.isPresent() ? Leaderboard.RECREATED : 0)));
+                flags | (first.isPresent() ? Leaderboard.RECREATED : 0)));
         return state.leaderboard(number);
     }
 
@@ -272,13 +289,49 @@ public final class Lifecycle {
     void closeSeason(Leaderboard row, long endNanos, Moment moment) {
         removeExpiry(row);
         Season old = state.season(row.season());
-        long next = state.nextSeason();
+
         long now = moment.timeNanos();
         seasons.put(new Season(old.number(), old.ordinal(), old.before(), old.beganAtNanos(), now));
-        seasons.put(new Season(next, old.ordinal() + 1, (int) old.number(), now, 0));
-        leaderboards.put(row.in(next, endNanos));
+        leaderboards.put(row.in(beginSeason(row.flags(), old.ordinal() + 1, old.number(), moment), endNanos));
         if (!row.rules().isOutside()) {
             closedSeasons.put(new ClosedSeason(old.number(), row.number(), moment.sequence()));
+        }
+    }
+
+    /** Adds a season, and its twin if the leaderboard has {@link Ranges}; returns its number. */
+    private long beginSeason(int flags, int ordinal, long before, Moment moment) {
+        long last = (flags & Leaderboard.RANGED) == 0 ? before : beginSeason(0, ordinal, before, moment);
+        long number = state.nextSeason();
+        seasons.put(new Season(number, ordinal, (int) last, moment.timeNanos(), 0));
+        return number;
+    }
+
+    /** Has the final standings of a season written again, if it is closed. */
+    void amend(long leaderboard, long season, long sequence) {
+        if (closedSeasons.contains(Key.of(season))) {
+            closedSeasons.put(new ClosedSeason(season, leaderboard, sequence));
+        }
+    }
+
+    /** Whether a season of a spread leaderboard has yet to begin in this partition. */
+    boolean awaits(long opening, long ordinal) {
+        return opening > spreadCount()
+                || (!spread(opening).isDeleted()
+                        && state.season(spread(opening).season()).ordinal() < ordinal);
+    }
+
+    Tie tie(Leaderboard row, long season) {
+        return ties.count() == 0
+                ? row.rules().tie()
+                : ties.find(season).map(SeasonTie::tie).orElse(row.rules().tie());
+    }
+
+    /** Fixes the tie rule of the seasons that have ended. */
+    void keepTies(Leaderboard row) {
+        for (long past = state.season(row.season()).before();
+                past != 0 && !ties.contains(past);
+                past = state.season(past).before()) {
+            ties.put(new SeasonTie(past, row.rules().tie()));
         }
     }
 }

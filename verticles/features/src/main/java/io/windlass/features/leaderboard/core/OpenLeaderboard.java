@@ -11,6 +11,7 @@ import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,14 +33,15 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        return decide(state, false, Cron.UTC, LeaderboardOpened::new);
+        return decide(state, false, Cron.UTC, List.of(), LeaderboardOpened::new);
     }
 
-    /** Decides with the settings that format 3 added; {@code event} takes the numbered command. */
+    /** Decides with the settings that later formats added; {@code event} takes the numbered command. */
     Outcome<Leaderboards> decide(
             Leaderboards state,
             boolean isAscending,
             String zone,
+            List<Long> bounds,
             Function<OpenLeaderboard, Event<Leaderboards>> event) {
         Optional<Outcome<Leaderboards>> outOfTurn = state.lifecycle().outOfTurn(spread);
         if (outOfTurn.isPresent()) {
@@ -51,7 +53,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         boolean isOvertaken =
                 spread > 0 && existing.isPresent() && !existing.get().rules().isSpread();
         if (existing.isPresent() && !isOvertaken) {
-            Differences differs = differences(state, existing.get(), isAscending, zone);
+            Differences differs = differences(state, existing.get(), isAscending, zone, bounds);
             return differs.isEmpty()
                     ? Outcome.answered(Answer.done(BoardAnswers.Settings.of(state, existing.get())))
                     : Outcome.answered(
@@ -63,19 +65,27 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
     }
 
     /** Returns the fields in which {@code existing} differs from this request. */
-    public Differences differences(Leaderboards state, Leaderboard existing, boolean isAscending, String zone) {
+    public Differences differences(
+            Leaderboards state, Leaderboard existing, boolean isAscending, String zone, List<Long> bounds) {
         Rules other = existing.rules();
         return new Differences()
                 .compare("operator", rules.operator(), other.operator())
                 .compare("tie", rules.tie(), other.tie())
                 .compare("reset", reset, state.resetOf(existing))
                 .compare("partition", rules.isSpread(), other.isSpread())
+                .compare(
+                        "ranges",
+                        bounds,
+                        state.ranges
+                                .division(existing)
+                                .map(Ranges.Division::bounds)
+                                .orElse(List.of()))
                 .compare("backend", rules.isOutside(), other.isOutside())
                 .compare("order", isAscending, existing.isAscending())
                 .compare("time_zone", zone, state.lifecycle().zoneOf(existing));
     }
 
-    private OpenLeaderboard numbered(long number) {
+    OpenLeaderboard numbered(long number) {
         return new OpenLeaderboard(tenant, rules, number, id, reset);
     }
 }

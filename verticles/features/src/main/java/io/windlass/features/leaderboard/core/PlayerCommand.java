@@ -40,7 +40,10 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         if (!(outcome instanceof Outcome.Logged<Leaderboards> logged)) {
             return outcome;
         }
-        Scored scored = (Scored) logged.events().get(0);
+        Scored scored = (Scored) logged.events().get(logged.events().size() - 1);
+        if (change.equals(Profile.Change.NONE)) {
+            return Outcome.logged(scored);
+        }
         Leaderboard.Rules rules = state.leaderboard(scored.leaderboard()).rules();
         if (rules.isOutside()) {
             return Outcome.answered(new Malformed(
@@ -53,7 +56,8 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         boolean isWorse = rules.operator() == Operator.BEST
                 && !scored.report().after(Operator.SET, false, before).equals(Optional.of(scored.after()));
         Profile.Change kept = isWorse ? new Profile.Change(change.name(), Optional.empty()) : change;
-        return logged.behind(new ProfileSet(new SetProfile(scored.leaderboard(), player, kept)));
+        var rest = change.metadata().isPresent() ? new Outcome.Logged<Leaderboards>(List.of(scored)) : logged;
+        return rest.behind(new ProfileSet(new SetProfile(scored.leaderboard(), player, kept)));
     }
 
     /** A {@link ReportScore} with texts. */
@@ -109,7 +113,14 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record ProfileSet(SetProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.profiles().change(state.leaderboard(cause.leaderboard), cause.player, cause.change);
+            Leaderboard row = state.leaderboard(cause.leaderboard);
+            String name = row.isRanged()
+                    ? state.profiles().of(row, row.member(cause.player)).name()
+                    : "";
+            state.profiles().change(row, cause.player, cause.change);
+            if (!cause.change.name().orElse(name).equals(name)) {
+                state.ranges.renamed(row, cause.player);
+            }
         }
     }
 
@@ -136,8 +147,12 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
             }
             return state.score(then.get(), player).isEmpty()
                     ? Outcome.refused(LeaderboardRejection.USER_NOT_RANKED)
-                    : Outcome.logged(
-                            new PlayerRemoved(now.get().number(), then.get().season(), this));
+                    : state.winners()
+                            .correcting(
+                                    then.get().season(),
+                                    new PlayerRemoved(
+                                            now.get().number(), then.get().season(), this),
+                                    new LateRemovalNoted(then.get().season(), this));
         }
     }
 
@@ -148,7 +163,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.remove(state.leaderboard(leaderboard).in(season, Leaderboard.NEVER), cause.player);
-            state.amend(leaderboard, season, moment.sequence());
+            state.lifecycle().amend(leaderboard, season, moment.sequence());
         }
 
         @Override
@@ -159,6 +174,15 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
             return List.of(LeaderboardDocuments.notice(cause.player, committed.season(season), Optional.empty()));
+        }
+    }
+
+    /** A season that has ended is corrected by the {@link PlayerRemoved} that follows. */
+    @Message(value = 0x02C2, format = 4)
+    record LateRemovalNoted(long season, RemovePlayer cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.winners().correct(cause.player, season, moment);
         }
     }
 }

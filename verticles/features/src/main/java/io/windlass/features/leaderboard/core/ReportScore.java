@@ -3,7 +3,9 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
@@ -13,6 +15,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,19 +53,32 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
         if (found.get().rules().isSpread() != isSpread) {
             return Outcome.answered(new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened"));
         }
+        if (found.get().isRanged() && state.ranges.receivers(found.get()).anyMatch(state.channels()::isFull)) {
+            return Outcome.answered(
+                    new Unavailable(Unavailable.Reason.OVERLOADED, "the partition of a range is behind: retry later"));
+        }
         Optional<Score> before = state.score(found.get(), player);
         Optional<Points> after =
                 report.after(found.get().rules().operator(), found.get().isAscending(), before.map(Score::points));
-        return after.isEmpty()
-                ? Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
-                : Outcome.logged(new Scored(
-                        found.get().number(),
-                        found.get().member(player),
-                        Optional.of(player.user()),
-                        report,
-                        before.map(Score::held).orElse(Held.NOTHING),
-                        after.get(),
-                        event));
+        if (after.isEmpty()) {
+            return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
+        }
+        Scored scored = new Scored(
+                found.get().number(),
+                found.get().member(player),
+                Optional.of(player.user()),
+                report,
+                before.map(Score::held).orElse(Held.NOTHING),
+                after.get(),
+                event);
+        boolean outdatesMetadata = found.get().rules().operator() == Operator.BEST
+                && !scored.after().equals(scored.before().points())
+                && state.profiles().hasMetadata(scored.member());
+        var logged = new Outcome.Logged<Leaderboards>(List.of(scored));
+        return outdatesMetadata
+                ? logged.behind(new PlayerCommand.ProfileSet(
+                        new PlayerCommand.SetProfile(scored.leaderboard(), player, Profile.Change.NO_METADATA)))
+                : logged;
     }
 
     static ReportScore read(Source source) {

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreReport;
@@ -111,6 +112,9 @@ public record Scored(
                 Player.of(row.tenant(), state.idOf(row), userOf(state)),
                 report,
                 row.rules().isSpread());
+        if (!row.isDeleted() && state.profiles().hasMetadata(member)) {
+            return PlayerCommand.report(score, event, Profile.Change.NONE);
+        }
         // The event ids of a leaderboard end with it.
         return event.isPresent() && !row.isDeleted() ? new ReportEvent(event.get(), score) : score;
     }

@@ -17,6 +17,13 @@ public record SpreadCauses(List<Causes.Log<Leaderboards>> group) implements Caus
                 && released.cause().hop() >= 0) {
             return ofTally(released.cause().id(), released.cause().hop() + 1, log + 1);
         }
+        if (event instanceof RangeCommand.RangesOpened opened) {
+            return Causes.unless(
+                    log == 0
+                            || opened.opening()
+                                    <= group.get(0).rows().lifecycle().spreadCount(),
+                    0);
+        }
         long change = event instanceof BoardEvent || event instanceof LeaderboardOpened
                 ? change(event.cause(group.get(log).rows()))
                 : 0;
@@ -36,7 +43,7 @@ public record SpreadCauses(List<Causes.Log<Leaderboards>> group) implements Caus
     /** A partition that has had a tally answers its repetition without an event. */
     private IntStream ofTally(Winners.TallyId id, int hop, int neighbour) {
         int index = Math.floorMod(neighbour, group.size());
-        WinnersCommand.PassTally again = new WinnersCommand.PassTally(id, hop, Winners.Podium.EMPTY);
+        WinnersCommand.PassTally again = new WinnersCommand.PassTally(id, hop, Podium.EMPTY);
         Log<Leaderboards> other = group.get(index);
         return Causes.unless(id.opening() == 0 || !(again.isEarly(other.rows()) || other.wouldLog(again)), index);
     }

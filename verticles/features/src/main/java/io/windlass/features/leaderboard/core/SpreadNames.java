@@ -5,6 +5,8 @@ import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.record.Since;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -13,25 +15,39 @@ import java.util.Set;
  * @param number the number of changes, plus {@link #FIRST}
  * @param names the hashed keys of the leaderboards
  * @param ascending those of them on which the lowest score wins
+ * @param ranged those of them that have {@link Ranges}
  */
-public record SpreadNames(long number, Set<Id128> names, Set<Id128> ascending) implements SharedTable {
+public record SpreadNames(
+        long number,
+        Set<Id128> names,
+        Set<Id128> ascending,
+        @Since(4) List<Id128> ranged) implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
 
     /** Whether the lowest score wins on the request's spread leaderboard. */
     public static boolean isAscending(Request request) {
-        String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class).ascending().contains(BoardKeys.name(request.tenant(), id));
+
+        return request.shared(SpreadNames.class).ascending().contains(name(request));
     }
 
     /** Whether the request's leaderboard is spread. */
     public static boolean has(Request request) {
-        String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class).names().contains(BoardKeys.name(request.tenant(), id));
+
+        return request.shared(SpreadNames.class).names().contains(name(request));
     }
 
     /** Routes by {@code user} if the request's leaderboard is spread, otherwise by its id. */
     public static Route routeOf(Request request, String user) {
         return Route.of(request.tenant(), has(request) ? user : request.get(LeaderboardFields.ID));
+    }
+
+    public static boolean isRanged(Request request) {
+        return request.shared(SpreadNames.class).ranged().contains(name(request));
+    }
+
+    /** The key of the request's leaderboard. */
+    public static Id128 name(Request request) {
+        return BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.OutsideScan;
@@ -16,15 +17,18 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Finds the winners of seasons that have ended, and announces them to webhooks.
@@ -37,13 +41,14 @@ public final class Winners {
     /** The type of the webhook. */
     public static final String SEASON_ENDED = "leaderboard.season_ended";
 
+    public static final String SEASON_CORRECTED = "leaderboard.season_corrected";
+
     /** The hop of a tally that waits for its turn. */
     static final int WAITING = -1;
 
     /** The hop of a tally that has been passed on, and waits for its return. */
     static final int AWAY = -2;
 
-    private static final int COUNT = 10;
     private static final int AT_ONCE = 100;
 
     /** A tally that some partition never had is given up after a day. */
@@ -66,42 +71,6 @@ public final class Winners {
      */
     record TallyId(long opening, long season) {}
 
-    /** An entry without its metadata, which might not fit into a webhook. */
-    record Winner(long rank, String user, Points points, String name) {}
-
-    /** The number of members of a season, and the best of them. */
-    record Podium(int total, List<Winner> winners) {
-        static final Podium EMPTY = new Podium(0, List.of());
-
-        static Podium of(int total, List<Entry> ranked) {
-            return new Podium(
-                    total,
-                    ranked.stream()
-                            .limit(COUNT)
-                            .map(one -> new Winner(
-                                    one.rank(),
-                                    one.user(),
-                                    one.points(),
-                                    one.profile().name()))
-                            .toList());
-        }
-
-        List<Entry> entries() {
-            return winners.stream()
-                    .map(one -> new Entry(one.rank, one.user, one.points, new Profile(one.name, List.of())))
-                    .toList();
-        }
-
-        /** Joins two parts of a leaderboard, which ranks by score alone. */
-        Podium and(Podium other, boolean isAscending) {
-            List<Entry> all = Stream.concat(entries().stream(), other.entries().stream())
-                    .map(one -> one.ranked(0))
-                    .distinct()
-                    .toList();
-            return of(total + other.total, Entry.fromTheTop(all, isAscending));
-        }
-    }
-
     /**
      * A season whose winners are not known yet.
      *
@@ -112,15 +81,27 @@ public final class Winners {
                 RecordTable.of("leaderboard-tallies", TallyId.class, Tally.class);
     }
 
-    /** An undelivered webhook. */
-    record Unsent(long season, long leaderboard, Podium podium, Retry retry) implements WebhookOutbox.Pending<Unsent> {
+    /**
+     * An undelivered webhook.
+     *
+     * @param season for a correction, the negated sequence of its event
+     */
+    record Unsent(
+            long season,
+            long leaderboard,
+            Podium podium,
+            Retry retry,
+            @Since(4) Optional<Correction> correction) implements WebhookOutbox.Pending<Unsent> {
         static final RecordTable<Long, Unsent> ROWS = RecordTable.of("leaderboard-webhooks", Long.class, Unsent.class);
 
         @Override
         public Unsent with(Retry next) {
-            return new Unsent(season, leaderboard, podium, next);
+            return new Unsent(season, leaderboard, podium, next, correction);
         }
     }
+
+    /** A user has lost a score in the season with this number after its end. */
+    record Correction(long season, long timeNanos) {}
 
     Winners(Leaderboards state, TableSource source) {
         this.state = state;
@@ -208,15 +189,36 @@ public final class Winners {
     private Announcement announcement(Unsent one) {
         Leaderboard row = state.leaderboard(one.leaderboard);
         String id = state.idOf(row);
-        Season season = state.season(one.season);
+        Season season = state.season(one.correction.map(Correction::season).orElse(one.season));
         Document ended = BoardAnswers.Ended.of(id, season);
         String name = Long.toHexString(BoardKeys.name(row.tenant(), id).high());
         return new Announcement(
-                row.tenant(), "season-" + name + "-" + one.season + "-" + season.endedAtNanos(), SEASON_ENDED, out -> {
+                row.tenant(),
+                "season-" + name + "-" + one.season + "-"
+                        + one.correction.map(Correction::timeNanos).orElse(season.endedAtNanos()),
+                one.correction.isPresent() ? SEASON_CORRECTED : SEASON_ENDED,
+                out -> {
                     ended.write(out);
-                    out.number("total", one.podium.total);
-                    out.list("winners", LeaderboardDocuments.entries(one.podium.entries()));
+                    if (one.correction.isEmpty()) {
+                        one.podium.show(out);
+                    }
                 });
+    }
+
+    /** The outcome of a change to a season, with {@code note} if that has ended. */
+    public Outcome<Leaderboards> correcting(long season, Event<Leaderboards> change, Event<Leaderboards> note) {
+        var logged = new Outcome.Logged<>(List.of(change));
+        return state.season(season).endedAtNanos() == 0 ? logged : logged.preferablyWith(note);
+    }
+
+    /** Queues the webhook of a correction. Called by events only. */
+    public void correct(Player player, long season, Moment moment) {
+        outbox.put(new Unsent(
+                -moment.sequence(),
+                state.find(player.leaderboardName()).orElseThrow().number(),
+                Podium.EMPTY,
+                Retry.now(moment.timeNanos()),
+                Optional.of(new Correction(season, moment.timeNanos()))));
     }
 
     private Leaderboard leaderboard(Tally tally) {
@@ -224,7 +226,7 @@ public final class Winners {
     }
 
     private Podium own(Leaderboard row) {
-        return Podium.of(state.view().size(row), state.view().read(row, 0, COUNT));
+        return Podium.of(state.view().size(row), state.view().read(row, 0, Podium.SIZE_MAX));
     }
 
     /** Reads on in the rows of an externally ranked season; empty until it has read all. */
@@ -239,9 +241,9 @@ public final class Winners {
 
     private void consider(Leaderboard row, Score score) {
         long points = score.points().first();
-        if (scanned.winners.size() == COUNT) {
-            long last = scanned.winners.get(COUNT - 1).points().first();
-            if (row.isAscending() ? points >= last : points <= last) {
+        if (scanned.winners().size() >= Podium.COUNT) {
+            long last = scanned.winners().get(Podium.COUNT - 1).points().first();
+            if (points == last ? scanned.isTruncated() : row.isAscending() == (points > last)) {
                 return;
             }
         }

@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Message;
@@ -24,7 +23,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
 
     /** Brings the members of the earlier hops to a partition; back at the first, they are all. */
     @Message(value = 0x0213, format = 3)
-    record PassTally(Winners.TallyId id, int hop, Winners.Podium podium) implements WinnersCommand {
+    record PassTally(Winners.TallyId id, int hop, Podium podium) implements WinnersCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             Optional<Winners.Tally> tally = state.winners().tallies.find(id);
@@ -38,11 +37,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         }
 
         boolean isEarly(Leaderboards state) {
-            if (id.opening() == 0 || id.opening() > state.lifecycle().spreadCount()) {
-                return id.opening() != 0;
-            }
-            Leaderboard row = state.lifecycle().spread(id.opening());
-            return !row.isDeleted() && state.season(row.season()).ordinal() <= id.season();
+            return id.opening() != 0 && state.lifecycle().awaits(id.opening(), id.season() + 1);
         }
 
         boolean completes(Winners.Tally tally) {
@@ -86,7 +81,11 @@ sealed interface WinnersCommand extends LeaderboardCommand {
             if (cause.completes(old)) {
                 winners.tallies.remove(cause.id);
                 winners.outbox.put(new Winners.Unsent(
-                        old.season(), old.leaderboard(), cause.podium, Retry.now(moment.timeNanos())));
+                        old.season(),
+                        old.leaderboard(),
+                        cause.podium,
+                        Retry.now(moment.timeNanos()),
+                        Optional.empty()));
             } else {
                 winners.tallies.put(
                         new Winners.Tally(cause.id, old.leaderboard(), old.season(), cause.hop, cause.podium));

@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardEvent;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.features.leaderboard.revocation.ScoresRevoked;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -19,7 +20,8 @@ import java.util.List;
 public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     /** The types of the events of leaderboards, and of these. */
     static List<MessageType<Event<Leaderboards>>> allTypes() {
-        return MessageTypes.of(LeaderboardEvent.class, ScoresRevoked.class, KeyEvent.class);
+        return MessageTypes.of(
+                LeaderboardEvent.class, ScoresRevoked.class, RevokeScores.LateRevocationNoted.class, KeyEvent.class);
     }
 
     @Override

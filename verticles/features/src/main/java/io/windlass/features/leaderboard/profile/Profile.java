@@ -18,7 +18,12 @@ public record Profile(String name, List<Text> metadata) implements Document {
     public record Text(String name, String value) {}
 
     /** The texts of a report. A missing one keeps its value, and an empty one clears it. */
-    public record Change(Optional<String> name, Optional<List<Text>> metadata) {}
+    public record Change(Optional<String> name, Optional<List<Text>> metadata) {
+        /** Keeps the metadata even for a new best score: the report's texts are in an earlier event. */
+        public static final Change NONE = new Change(Optional.empty(), Optional.empty());
+
+        public static final Change NO_METADATA = new Change(Optional.empty(), Optional.of(List.of()));
+    }
 
     /** Writes the members that are not empty. */
     @Override

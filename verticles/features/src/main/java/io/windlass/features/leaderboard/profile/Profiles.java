@@ -41,14 +41,14 @@ public final class Profiles {
 
     /** The texts of a member of the leaderboard's season. */
     public Profile of(Leaderboard row, Id128 member) {
-        Holder holder = new Holder(row.number(), Leaderboard.member(member, row.season()));
+        Holder holder = new Holder(row.number(), row.nameKey(member));
         return new Profile(
                 names.find(holder).map(PlayerName::name).orElse(""),
                 metadata.find(member).map(ScoreMetadata::texts).orElse(List.of()));
     }
 
     public void change(Leaderboard row, Player player, Profile.Change change) {
-        Holder holder = new Holder(row.number(), player.member());
+        Holder holder = new Holder(row.number(), row.nameKey(row.member(player)));
         change.name().ifPresent(name -> {
             if (name.isEmpty()) {
                 removeName(holder);
@@ -80,8 +80,12 @@ public final class Profiles {
         }
     }
 
+    public boolean hasMetadata(Id128 member) {
+        return metadata.count() > 0 && metadata.contains(member);
+    }
+
     public void removeMetadata(Id128 member) {
-        if (metadata.count() > 0 && metadata.contains(member)) {
+        if (hasMetadata(member)) {
             metadata.remove(member);
         }
     }

@@ -9,6 +9,7 @@ import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.record.Width;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
@@ -50,7 +51,25 @@ public record RevokeScores(Player player, @Width(4) long season, long from, Stri
         return now.get().since() < from
                 ? Outcome.answered(
                         ScoresRevoked.nothing(player.user(), now.get().points()))
-                : Outcome.logged(
-                        new ScoresRevoked(leaderboard.get().number(), now.get().points(), this));
+                : state.winners()
+                        .correcting(
+                                season,
+                                new ScoresRevoked(
+                                        leaderboard.get().number(), now.get().points(), this),
+                                new LateRevocationNoted(this));
+    }
+
+    @Override
+    public boolean isAlwaysPlanned() {
+        return true;
+    }
+
+    /** A season that has ended is corrected by the {@link ScoresRevoked} that follows. */
+    @Message(value = 0x02BE, format = 4)
+    public record LateRevocationNoted(RevokeScores cause) implements RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.winners().correct(cause.player, cause.season, moment);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.features.leaderboard.score;
 
+import java.util.Comparator;
+
 /**
  * The points of a member.
  *
@@ -8,6 +10,8 @@ package io.windlass.features.leaderboard.score;
  */
 public record Points(long first, long second) {
     public static final Points NONE = new Points(0, 0);
+    public static final Comparator<Points> ORDER =
+            Comparator.comparingLong(Points::first).thenComparingLong(Points::second);
 
     boolean isHigherThan(Points other) {
         return first != other.first ? first > other.first : second > other.second;

@@ -2,13 +2,16 @@ package io.windlass.features.leaderboard.season;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneRules;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -49,6 +52,24 @@ public record Cron(long minutes, long hours, long days, long months, long weekda
         weekdays |= weekdays >>> 7;
         Cron cron = new Cron(minutes, hours, days, months, weekdays, isEitherDay);
         return cron.after(0).isPresent() ? Optional.of(cron) : Optional.empty();
+    }
+
+    /** Replaces the names of months and weekdays by their numbers, which every release reads. */
+    public static String numbered(String text) {
+        String[] parts = text.toUpperCase(Locale.ROOT).split(" ", -1);
+        if (parts.length == 5) {
+            parts[3] = numbered(parts[3], Month.values());
+            parts[4] = numbered(parts[4].replaceAll("\\bSUN-(?!SUN)", "0-"), DayOfWeek.values());
+        }
+        return String.join(" ", parts);
+    }
+
+    private static String numbered(String part, Enum<?>[] names) {
+        String numbers = part;
+        for (int i = 0; i < names.length; i++) {
+            numbers = numbers.replaceAll("\\b" + names[i].name().substring(0, 3) + "\\b", Integer.toString(i + 1));
+        }
+        return numbers;
     }
 
     /** Looks up a time zone by name. */

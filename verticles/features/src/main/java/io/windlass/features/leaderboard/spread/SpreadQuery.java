@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
  * without concurrent writes, and may otherwise reflect only some of them.
  */
 record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
+    /** The format from which all nodes count sub-scores, and know ranges and long polls. */
+    static final int FORMAT = 4;
 
     /** The edge may know of the leaderboard before every partition has it. */
     private static final Answer OPENING =
@@ -41,8 +43,8 @@ record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
                 IntStream.range(0, partitions), index -> new Look<>(leaderboard, season, reader.apply(index)));
     }
 
-    <R> Step<Leaderboards, R> readLowest(Reader<R> reader) {
-        return Plan.read(Route.at(0), new Look<>(leaderboard, season, reader));
+    <R> Step<Leaderboards, R> read(Route route, Reader<R> reader) {
+        return Plan.read(route, new Look<>(leaderboard, season, reader));
     }
 
     private record Look<R>(Id128 leaderboard, Optional<Long> season, Reader<R> reader)

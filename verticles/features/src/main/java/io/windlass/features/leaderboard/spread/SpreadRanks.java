@@ -1,7 +1,5 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
@@ -16,11 +14,14 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.field.NumberKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The rank queries of spread leaderboards. A member's rank is the number of better scores plus one.
@@ -31,26 +32,29 @@ public final class SpreadRanks {
     private static final int LISTED_MAX = 10_000;
 
     private final Request request;
-    private final SpreadQuery query;
+    final SpreadQuery query;
     private final boolean isAscending;
 
-    private SpreadRanks(Request request, SpreadQuery query) {
+    SpreadRanks(Request request, Optional<Long> season, int partitions) {
         this.request = request;
-        this.query = query;
+        this.query = new SpreadQuery(SpreadNames.name(request), season, partitions);
         this.isAscending = SpreadNames.isAscending(request);
     }
 
     /** The plan of a query on the request's leaderboard in {@code season}, by default the current one. */
     public static Plan<Leaderboards> plan(
             Request request, Optional<Long> season, Function<SpreadRanks, Step<Leaderboards, Document>> steps) {
-        Id128 name = BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
-        return partitions -> steps.apply(new SpreadRanks(request, new SpreadQuery(name, season, partitions)))
-                .map(Answer::done);
+
+        return partitions ->
+                steps.apply(new SpreadRanks(request, season, partitions)).map(Answer::done);
     }
 
     public Step<Leaderboards, Document> top() {
         var cursor = LeaderboardFields.cursor(request);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
+        if (SpreadNames.isRanged(request) && !LeaderboardFields.usesOffsets(request)) {
+            return RangePage.read(query, cursor, limit).map(page -> page.document(request));
+        }
         return LeaderboardFields.usesOffsets(request)
                 ? atOffset(cursor.offset(), limit)
                 : query.readAll(partition -> new SpreadReaders.ReadSlice(partition, cursor, limit))
@@ -123,7 +127,7 @@ public final class SpreadRanks {
     /** Each partition closes its seasons independently, so their end times differ slightly. */
     public Step<Leaderboards, Document> seasons() {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        return query.readLowest(new SpreadReaders.CountSeasons(List.of(), limit))
+        return query.read(Route.at(0), new SpreadReaders.CountSeasons(List.of(), limit))
                 .then(lowest -> query.readAll(partition -> new SpreadReaders.CountSeasons(lowest.seasons(), limit)))
                 .map(parts -> {
                     List<Season> seasons = parts.get(0).seasons();
@@ -138,6 +142,19 @@ public final class SpreadRanks {
     }
 
     private Step<Leaderboards, SpreadReaders.Best> best(int limit) {
+        return SpreadNames.isRanged(request)
+                ? RangePage.read(query, NumberKey.FIRST, limit).map(RangePage::best)
+                : bestOfAll(limit);
+    }
+
+    /** A user's entry with its rank, if the user has a score. */
+    Step<Leaderboards, Optional<Entry>> entry(String user) {
+        return query.read(Route.of(request.tenant(), user), new SpreadReaders.ReadAmong(List.of(player(user))))
+                .then(this::rank)
+                .map(found -> found.stream().findFirst());
+    }
+
+    Step<Leaderboards, SpreadReaders.Best> bestOfAll(int limit) {
         return query.readAll(partition -> new SpreadReaders.ReadBest(limit))
                 .map(parts -> new SpreadReaders.Best(
                         parts.stream()
@@ -179,6 +196,18 @@ public final class SpreadRanks {
 
     /** Computes the global ranks of members by counting the better scores in all partitions. */
     private Step<Leaderboards, List<Entry>> rank(List<Entry> entries) {
+        if (request.writes(SpreadQuery.FORMAT)) {
+            var count = new SpreadReaders.CountAhead(
+                    entries.stream().map(Entry::points).toList());
+            return query.readAll(partition -> count)
+                    .map(parts -> IntStream.range(0, entries.size())
+                            .mapToObj(i -> entries.get(i)
+                                    .ranked(1
+                                            + parts.stream()
+                                                    .mapToLong(ahead -> ahead.get(i))
+                                                    .sum()))
+                            .toList());
+        }
         List<Long> scores =
                 entries.stream().map(entry -> entry.points().first()).distinct().toList();
         return query.readAll(partition -> new SpreadReaders.CountAbove(scores))

@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.kernel.field.NumberKey;
@@ -62,9 +63,9 @@ final class SpreadReaders {
         @Override
         public Around read(Leaderboards state, Leaderboard there) {
             LeaderboardView view = state.view();
-            long score = place.entry().points().first();
+
             int own = view.place(there, there.member(place.player())).orElse(-1);
-            int ahead = partition < place.partition() ? view.from(there, score) : view.above(there, score);
+            int ahead = view.ahead(there, place.entry().points(), partition < place.partition());
             int from = own >= 0 ? own : ahead;
             int first = Math.max(0, from - each);
             return new Around(view.read(there, first, from - first), view.read(there, own >= 0 ? own + 1 : from, each));
@@ -96,7 +97,7 @@ final class SpreadReaders {
         }
     }
 
-    /** Counts the members above each score. */
+    /** Counts the members above each score, for nodes of format 3. */
     record CountAbove(List<Long> scores) implements Reader<Map<Long, Long>> {
         @Override
         public Map<Long, Long> read(Leaderboards state, Leaderboard there) {
@@ -120,6 +121,29 @@ final class SpreadReaders {
                 members.add(new Keyed(state.view().sortKey(there, partition, from + members.size()), entry));
             }
             return new Slice(Header.of(state, there), from, members);
+        }
+    }
+
+    /** Counts the members that are better than each of the points. */
+    record CountAhead(List<Points> points) implements Reader<List<Integer>> {
+        @Override
+        public List<Integer> read(Leaderboards state, Leaderboard there) {
+            return points.stream()
+                    .map(one -> state.view().ahead(there, one, false))
+                    .toList();
+        }
+    }
+
+    /** A slice of the copies in one range, and the {@code total} of all ranges if it is the best. */
+    record RangeSlice(int total, Slice slice) {}
+
+    record ReadCopies(NumberKey cursor, int limit) implements Reader<RangeSlice> {
+        @Override
+        public RangeSlice read(Leaderboards state, Leaderboard there) {
+            // The leaderboard may have been replaced by one without ranges.
+            return new RangeSlice(
+                    state.ranges.total(there),
+                    new ReadSlice(0, cursor, limit).read(state, there.isRanged() ? there.twin() : there));
         }
     }
 }

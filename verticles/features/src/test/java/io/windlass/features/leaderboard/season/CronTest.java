@@ -64,4 +64,10 @@ class CronTest {
     void aSeasonEndsOnceAtItsLocalTime(String line, String zone, Instant now, Instant end) {
         assertEquals(end, Instant.ofEpochSecond(0, Cron.end(line, zone, now.getEpochSecond() * 1_000_000_000L)));
     }
+
+    @ParameterizedTest
+    @CsvSource({"0 0 * * MON, 0 0 * * 1", "0 0 1 jan-Mar sat-sun, 0 0 1 1-3 6-7", "0 0 * * SUN-TUE, 0 0 * * 0-2"})
+    void namesStandForTheirNumbers(String named, String numbered) {
+        assertEquals(numbered, Cron.numbered(named));
+    }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.spread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.leaderboard.Copies;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -20,36 +21,60 @@ import java.util.regex.Pattern;
 /** A leaderboard in three partitions has the ranks of one list of all members. */
 class SpreadRanksProperties {
     private static final String BOARD = "/v1/leaderboards/{id}";
-    private static final Pattern ENTRY = Pattern.compile("\"rank\":(\\d+),\"user\":\"(\\w+)\",\"score\":(-?\\d+)");
+    private static final Pattern ENTRY =
+            Pattern.compile("\"rank\":(\\d+),\"user\":\"(\\w+)\",\"score\":(-?\\d+),\"subscore\":(\\d)");
     private static final int USERS = 40;
 
-    private final CalledGroup<Leaderboards> group = CalledGroup.of(new LeaderboardFeature(), 3);
+    private final CalledGroup<Leaderboards> group =
+            CalledGroup.of(new LeaderboardFeature(), 3).withSpreadPlans();
+    private final Copies copies = new Copies(group);
     private final Map<String, Long> scores = new TreeMap<>();
 
     /** 1 if the highest score wins, else -1. */
     private int sign;
 
-    /** A member as answers show it. */
+    /** A member as answers show it; the lowest bit of its score is the sub-score. */
     private record Shown(long rank, String user, long score) {}
 
-    @Seeds(30)
+    @Seeds(12)
     void ranksAreThoseOfOneList(long seed) {
         Random random = new Random(seed);
         for (String order : List.of("desc", "asc")) {
             sign = order.equals("desc") ? 1 : -1;
-            call("POST /v1/leaderboards", "id", "chess", "operator", "set", "partition", "hash", "order", order);
-            play(random);
-            call("DELETE " + BOARD, "id", "chess");
-            scores.clear();
+            for (List<Long> ranges : List.of(List.<Long>of(), List.of(2L, 4L), List.of(1L, 2L, 3L, 5L))) {
+                call(
+                        "POST /v1/leaderboards",
+                        "id",
+                        "chess",
+                        "partition",
+                        ranges.isEmpty() ? "hash" : "range",
+                        "ranges",
+                        ranges,
+                        "order",
+                        order);
+                play(random, ranges.isEmpty());
+                call("DELETE " + BOARD, "id", "chess");
+                scores.clear();
+            }
         }
     }
 
-    private void play(Random random) {
+    private void play(Random random, boolean isHashed) {
         for (int step = 0; step < 150; step++) {
             String user = "u" + random.nextInt(USERS);
             long score = random.nextInt(12);
-            call("POST " + BOARD + "/scores", "id", "chess", "user", user, "score", score);
+            String answer = call(
+                    "POST " + BOARD + "/scores",
+                    "id",
+                    "chess",
+                    "user",
+                    user,
+                    "score",
+                    score / 2,
+                    "subscore",
+                    score % 2);
             scores.put(user, score);
+            assertTrue(!isHashed || answer.contains("\"rank\":" + rank(score) + "}"), answer);
             if (random.nextInt(10) == 0) {
                 check(user, random.nextInt(6));
             }
@@ -58,7 +83,14 @@ class SpreadRanksProperties {
 
     /** Members with equal scores may stand in any order, the same in every answer. */
     private void check(String user, int each) {
-        List<Shown> all = shown(call("GET " + BOARD, "id", "chess"));
+        copies.carry();
+        String page = call("GET " + BOARD, "id", "chess", "limit", "7");
+        assertTrue(page.contains("\"total\":" + scores.size() + ","), page);
+        List<Shown> all = shown(page);
+        while (!page.contains("null")) {
+            page = call("GET " + BOARD, "id", "chess", "limit", "7", "cursor", page.replaceAll(".*\"(\\d+)\".*", "$1"));
+            all.addAll(shown(page));
+        }
         assertEquals(scores.size(), all.size());
         for (int i = 0; i < all.size(); i++) {
             Shown one = all.get(i);
@@ -106,7 +138,10 @@ class SpreadRanksProperties {
         List<Shown> entries = new ArrayList<>();
         Matcher found = ENTRY.matcher(answer);
         while (found.find()) {
-            entries.add(new Shown(Long.parseLong(found.group(1)), found.group(2), Long.parseLong(found.group(3))));
+            entries.add(new Shown(
+                    Long.parseLong(found.group(1)),
+                    found.group(2),
+                    2 * Long.parseLong(found.group(3)) + Long.parseLong(found.group(4))));
         }
         return entries;
     }

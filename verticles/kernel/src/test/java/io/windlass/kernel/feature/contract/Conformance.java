@@ -77,7 +77,9 @@ public final class Conformance implements DocumentWriter {
     public void decimals(String name, List<Long> units, int places) {
         value(
                 name,
-                units.stream().map(value -> BigDecimal.valueOf(value, places)).toList());
+                units.stream()
+                        .<Object>map(value -> places == 0 ? value : BigDecimal.valueOf(value, places))
+                        .toList());
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.Optional;
 public final class GoldenEvents {
     private static final int STEPS = 2_000;
     private static final long SEED = 13;
+    private static final int RUNS_MAX = 20;
 
     private GoldenEvents() {}
 
@@ -41,7 +42,11 @@ public final class GoldenEvents {
     public static <S> void check(Feature<S> feature, Path file) throws IOException {
         if ("rewrite".equals(System.getProperty("golden"))) {
             Files.createDirectories(file.getParent());
-            Files.write(file, lines(feature, complete(feature, known(file))));
+            List<Golden> all = new ArrayList<>(known(file));
+            for (int run = 0; run < RUNS_MAX && !feature.events().stream().allMatch(type -> has(all, type)); run++) {
+                complete(feature, all, SEED + run);
+            }
+            Files.write(file, lines(feature, all));
         }
         List<Golden> known = known(file);
         assertEquals(Files.readAllLines(file), lines(feature, known));
@@ -103,11 +108,10 @@ public final class GoldenEvents {
     }
 
     /** Adds the shortest and the longest event of a run for each kind that is missing. */
-    private static <S> List<Golden> complete(Feature<S> feature, List<Golden> known) {
-        LiveRun<S> run = FeatureContract.check(feature, SEED, STEPS);
-        List<Golden> all = new ArrayList<>(known);
+    private static <S> void complete(Feature<S> feature, List<Golden> all, long seed) {
+        LiveRun<S> run = FeatureContract.check(feature, seed, STEPS);
         for (MessageType<Event<S>> type : feature.events()) {
-            if (has(known, type)) {
+            if (has(all, type)) {
                 continue;
             }
             Comparator<byte[]> byLength = Comparator.comparingInt(body -> body.length);
@@ -121,6 +125,5 @@ public final class GoldenEvents {
             longest.filter(body -> body.length > shortest.orElseThrow().length)
                     .ifPresent(body -> all.add(new Golden(type.number(), type.version(), body)));
         }
-        return all;
     }
 }

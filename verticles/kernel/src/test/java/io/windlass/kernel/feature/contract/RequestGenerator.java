@@ -193,7 +193,7 @@ public final class RequestGenerator {
     private Object list(Field<?> field, Map<String, Object> schema) {
         Map<String, Object> last = accepted.isEmpty() ? Map.of() : accepted.get(accepted.size() - 1);
         if (schema.get("items") instanceof Map<?, ?> item
-                && (item.containsKey("properties") || item.containsKey("oneOf"))) {
+                && (item.containsKey("properties") || item.containsKey("oneOf") || item.containsKey("minimum"))) {
             return new SchemaValues(random, last).of(schema);
         }
         // One unknown name can refuse a whole list, so half of them have only their own example.
