@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -35,5 +36,10 @@ public record Reply(Answer answer, List<Position> positions, boolean replayed) {
         return positions.size() == 1
                 ? positions.get(0).toString()
                 : positions.stream().map(Position::toString).collect(Collectors.joining(","));
+    }
+
+    /** Whether this reply was replayed, and a plan has extended it to {@code last}. */
+    public boolean isReplayedIn(Answer last) {
+        return replayed && last instanceof Answer.Accepted accepted && accepted.document() instanceof ExtendedDocument;
     }
 }

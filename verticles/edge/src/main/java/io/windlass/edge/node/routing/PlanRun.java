@@ -4,7 +4,6 @@ import io.windlass.base.retry.Backoff;
 import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
@@ -75,9 +74,8 @@ final class PlanRun<S> {
     private void run(Plan.Step<S, Answer> next) {
         if (!(next instanceof Plan.Pending<S, Answer> step)) {
             Answer answer = next.answer();
-            boolean isReplayed = answer instanceof Answer.Accepted accepted
-                    && accepted.document() instanceof ExtendedDocument
-                    && routed.filter(Reply::replayed).isPresent();
+            boolean isReplayed =
+                    routed.filter(reply -> reply.isReplayedIn(answer)).isPresent();
             onReply.accept(routed.filter(reply -> reply.answer().equals(answer))
                     .orElseGet(() -> new Reply(answer, List.copyOf(positions.values()), isReplayed)));
         } else if (step.action() instanceof Plan.Ask<S> ask) {
