@@ -74,8 +74,10 @@ final class PlanRun<S> {
     private void run(Plan.Step<S, Answer> next) {
         if (!(next instanceof Plan.Pending<S, Answer> step)) {
             Answer answer = next.answer();
+            boolean isReplayed =
+                    routed.filter(reply -> reply.isReplayedIn(answer)).isPresent();
             onReply.accept(routed.filter(reply -> reply.answer().equals(answer))
-                    .orElseGet(() -> new Reply(answer, List.copyOf(positions.values()), false)));
+                    .orElseGet(() -> new Reply(answer, List.copyOf(positions.values()), isReplayed)));
         } else if (step.action() instanceof Plan.Ask<S> ask) {
             ask(ask.inquiries(), step);
         } else if (step.action() instanceof Plan.Submit<S> submit) {
