@@ -65,7 +65,7 @@ const befriend = (user) => action({
   fields: async () => [{ name: 'friend_id', label: 'Friend', suggestions: (await find('/v1/users'))?.users
     .map((/** @type {Json} */ one) => one.user_id).filter((/** @type {string} */ other) => other !== user) }],
   async run({ friend_id: friend }) {
-    if (await find(pair(user, friend))) throw invalid('friend_id', 'They are friends already.');
+    if (await find(pair(user, friend))) throw invalid('friend_id', 'They are friends already, invited or blocked.');
     await send('PUT', pair(user, friend), {});
     return { message: 'The friend is added.' };
   },
@@ -78,8 +78,8 @@ function sharing({ user_id: user, friend_id: friend, precision, expires_at: end 
     label: 'Change', grant: GRANT, style: 'small', about: `What ${friend} sees of ${user}.`,
     fields: [{ name: 'precision', label: 'Precision', options: PRECISIONS, value: precision },
       { name: 'expires_at', label: 'Until', type: 'datetime-local', optional: true, value: local }],
-    // Only changes are sent: a friendship has no ETag, and an expiry that was never set follows the friend's.
-    run: (values) => send('PUT', pair(user, friend), {
+    // Only changes are sent: an expiry that was never set follows the friend's.
+    run: (values) => send('POST', `${pair(user, friend)}/share`, {
       ...(values.precision !== precision && { precision: values.precision }),
       ...(values.expires_at !== (end ? new Date(local).toISOString() : undefined)
         && { expires_at: values.expires_at ?? null }),
@@ -97,8 +97,9 @@ const friendships = (user) => list({
   extend: async (row) => ({ back: await find(pair(row.friend_id, user)) }),
   columns: [
     { label: 'Friend', cell: (row) => link(address(row.friend_id), row.friend_id) },
-    { label: 'The friend sees', cell: sharing },
-    { label: 'This user sees', cell: (row) => row.back && sharing(row.back) },
+    { label: 'The friend sees',
+      cell: (row) => (row.invited_by ? badge(`invited by ${row.invited_by}`, 'warn') : sharing(row)) },
+    { label: 'This user sees', cell: (row) => row.back && !row.invited_by && sharing(row.back) },
     { label: '', cell: (row) => html`<div class="row">${action({
       label: 'Remove', grant: GRANT, style: 'small danger',
       about: `${user} and ${row.friend_id} stop seeing each other.`,

@@ -160,7 +160,9 @@ class FeatureContractTest {
             "KeyExpirySet",
             "KeysTest",
             "KeyRemoved",
-            "KeysTest");
+            "KeysTest",
+            "SignOutMerged",
+            "UsersTest");
 
     /** The route answers with the document of any key, and has just set this member. */
     private static final String NEVER_NULL = "POST /v1/keys/{key_id}/expire expires_at";
@@ -247,6 +249,32 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetTheUsualPackedCommandAndItsRepetition() {
         return forEach(feature -> assertEquals(Set.of(), FeatureContract.packedNotMet(feature, RUNS, STEPS)));
+    }
+
+    /** The ledger keeps its entries, so the wallet erases nothing. */
+    @TestFactory
+    Stream<DynamicTest> everySystemThatKnowsUsersExportsAndErasesThem() {
+        return forEach(feature -> {
+            boolean knowsUsers = !feature.access().users().isEmpty()
+                    || feature.endpoints().stream()
+                            .flatMap(one -> one.fields().stream())
+                            .anyMatch(field -> field.name().matches("user(s|_id)?|owner"));
+            List<String> routes = feature.userRoutes();
+            assertEquals(knowsUsers, routes.stream().anyMatch(route -> route.startsWith("GET")));
+            assertEquals(
+                    knowsUsers && !(feature instanceof WalletFeature),
+                    routes.stream().anyMatch(route -> !route.startsWith("GET")));
+            for (String route : routes) {
+                assertTrue(
+                        feature.endpoints().stream()
+                                .filter(one -> !route.startsWith("GET")
+                                        || feature.access().users().containsKey(one.number()))
+                                .anyMatch(one -> (one.method() + " " + one.path())
+                                        .replaceAll("[{]\\w+", "{")
+                                        .equals(route.replaceAll("[?].*", ""))),
+                        route);
+            }
+        });
     }
 
     @Test

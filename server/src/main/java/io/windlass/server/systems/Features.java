@@ -10,6 +10,7 @@ import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.places.PlacesFeature;
 import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.users.UsersFeature;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
@@ -56,7 +57,8 @@ public final class Features {
                 new WebhooksFeature(payments.entropy(), ownEvents),
                 payment,
                 alerts,
-                new KeysFeature(() -> draw(payments.entropy())));
+                new KeysFeature(() -> draw(payments.entropy())),
+                new UsersFeature());
     }
 
     /** The one of {@code features} that has this class. */

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.IdentityProvider;
+import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.server.config.AccessConfig;
 import io.windlass.server.config.NodeConfig;
@@ -37,6 +38,13 @@ public final class NodeAccess {
                 new StoredAccess(out.vertx(), out.service(), keys, cluster, registry),
                 provider,
                 config.isLegacy());
+        out.service()
+                .offer(new NodeCalls(
+                        out.features().stream()
+                                .filter(one -> !one.userRoutes().isEmpty()
+                                        && node.systems().serves(one.access().system()))
+                                .toList(),
+                        out.service()));
         callers.refused().register(registry);
     }
 

@@ -11,6 +11,8 @@ import io.windlass.features.keys.KeysFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.endpoint.UserTable;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +57,12 @@ final class StoredAccess implements KeyLog {
         }
         KeyRing ring = service.shared(KeyRing.class);
         return Optional.of(ring == null ? KeyRing.EMPTY : ring);
+    }
+
+    @Override
+    public Optional<UserTable> users() {
+        return Optional.ofNullable(service.shared(UserTable.class))
+                .or(() -> Optional.of(UserTable.EMPTY).filter(any -> service.writes(UserRoutes.FORMAT)));
     }
 
     @Override

@@ -227,8 +227,7 @@ class AccessIT {
 
     @Test
     void aPhoneActsForItsOwnUserAlone() {
-        JsonObject claims = JsonObject.of("sub", "ben", "iss", "id", "aud", "windlass", "exp", 4_000_000_000L);
-        Client ben = node.as(signer.generateToken(claims, new JWTOptions().setAlgorithm("ES256")));
+        Client ben = jwtOf("ben");
         Client ann = node.token(node.owner(), "user=ann");
         String place = "{\"locations\":[{\"user\":\"%s\",\"latitude\":1,\"longitude\":1}]}";
 
@@ -241,12 +240,35 @@ class AccessIT {
         ann.post("/v1/locations", place.formatted("ben")).expect(403);
         ann.post("/v1/locations", place.formatted("ann")).expect(200);
         ben.post("/v1/locations", place.formatted("ben")).expect(200);
-        Await.untilAsserted(() -> ben.get("/v1/users/ben/friends/nearby").has("/friends/0/user", "ann"));
+        ben.get("/v1/users/ben/friends/nearby").expect(200).has("/friends/0/user", "");
         ann.get("/v1/users/ann/friends/nearby").expect(200).has("/friends/0/user", "");
         ben.put("/v1/users/ben/friends/ann", "{}").has("/precision", "exact");
         Await.untilAsserted(() -> ann.get("/v1/users/ann/friends/nearby").has("/friends/0/user", "ben"));
         new OpenSocket(node.token(node.owner(), "user=ann&scope=read"), "/v1/friends/live?user=ann")
                 .ask("{\"op\":\"location\",\"latitude\":2,\"longitude\":2}", "forbidden");
+    }
+
+    @Test
+    void aSignOutEndsTheTokensJwtsAndSocketsOfOneUser() {
+        Client token = node.token(node.owner(), "user=cy");
+        Client jwt = jwtOf("cy");
+        Client other = jwtOf("dora");
+        OpenSocket socket = new OpenSocket(jwt, "/v1/friends/live?user=cy");
+
+        other.post("/v1/users/cy/sign-out", "{}").expect(403);
+        token.post("/v1/users/cy/sign-out", "{}").expect(200);
+
+        token.get("/v1/hotels").expect(401);
+        assertTrue(jwt.get("/v1/hotels").expect(401).at("/detail").contains("signed out"));
+        assertEquals(ENDED, socket.closed.join());
+        other.get("/v1/hotels").expect(200);
+        node.token(node.owner(), "user=cy").get("/v1/hotels").expect(200);
+        Await.untilAsserted(() -> jwtOf("cy").get("/v1/hotels").expect(200));
+    }
+
+    private static Client jwtOf(String user) {
+        JsonObject claims = JsonObject.of("sub", user, "iss", "id", "aud", "windlass", "exp", 4_000_000_000L);
+        return node.as(signer.generateToken(claims, new JWTOptions().setAlgorithm("ES256")));
     }
 
     @Test

@@ -199,7 +199,7 @@ class CollectionsIT {
 
     @Test
     void aWriteThatCannotObeyIfMatchRefusesIt() {
-        tenant().send("PUT", "/v1/users/u1/friends/u2", "{}", "If-Match", STALE)
+        tenant().send("POST", "/v1/users/u1/friends/u2/block", "{}", "If-Match", STALE)
                 .expect(400)
                 .has("/code", "unknown-field");
     }

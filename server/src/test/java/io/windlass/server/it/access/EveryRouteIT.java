@@ -41,6 +41,8 @@ class EveryRouteIT {
             List.of("hotel:write", "wallet:write"),
             "POST /v1/reservations/h1%3A1k9x/refund",
             List.of("hotel:operate", "wallet:operate"),
+            "GET /v1/leaderboards/chess/users/u1/friends",
+            List.of("leaderboards:read", "friends:read"),
             "PUT /v1/accounts/alice",
             List.of("wallet:operate"));
 

@@ -41,9 +41,7 @@ final class KnownGaps {
                     List.of("put /v1/accounts/{account_id}", "put /v1/currencies/{code}"),
             "Secrets are never read back", List.of("put /v1/psp/stripe", "delete /v1/psp/stripe"),
             "Another partition may own the friendship; each user has a side",
-                    List.of(
-                            "put /v1/users/{user_id}/friends/{friend_id}",
-                            "delete /v1/users/{user_id}/friends/{friend_id}"),
+                    List.of("delete /v1/users/{user_id}/friends/{friend_id}"),
             "Each node has its own before format 3", List.of("put /v1/retention"));
 
     private KnownGaps() {}

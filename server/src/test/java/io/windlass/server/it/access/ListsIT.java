@@ -170,6 +170,7 @@ class ListsIT {
 
     private static void addOthers(String id) {
         send("PUT /v1/users/w1/friends/f" + id, "{}");
+        send("POST /v1/businesses/" + id + "/owner", "{'owner':'w1'}");
         send("PUT /v1/hotels/w1/room-types/" + id, "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
         draft("w1", "w1");
         send("PUT /v1/webhooks/" + id, "{'url':'" + http.base() + "/nowhere','events':['shop.opened']}");

@@ -1,10 +1,14 @@
 package io.windlass.server.it.friends;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Got;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +46,39 @@ class WalkingFriendsIT {
             // then it gets where they were meanwhile
             int locations = locations(cluster.client(1));
             Await.until(() -> locations(cluster.client(2)), copied -> copied >= locations);
+        }
+    }
+
+    @Test
+    void aKilledLeaderLosesNoAcceptedLocation() throws Exception {
+        try (Cluster cluster = new Cluster(directory)) {
+            cluster.run("start");
+            String place = "{\"locations\":[{\"user\":\"walker-0\",\"latitude\":1,\"longitude\":%d}]}";
+            Set<Integer> accepted = new HashSet<>();
+            // One of the three leads when its turn comes.
+            for (int node : cluster.nodes()) {
+                Client doomed = cluster.client(node);
+                for (int i = 0; i < ROUNDS; i++) {
+                    Await.untilAsserted(() -> doomed.post("/v1/locations", place.formatted(accepted.size()))
+                            .expect(200));
+                    accepted.add(accepted.size());
+                }
+                cluster.run("kill", Integer.toString(node));
+
+                Client other = cluster.client(node % 3 + 1);
+                Await.untilAsserted(() ->
+                        assertEquals(
+                                accepted,
+                                Set.copyOf(other
+                                        .get("/v1/users/walker-0/locations")
+                                        .expect(200)
+                                        .json()
+                                        .findValues("coordinates")
+                                        .stream()
+                                        .map(both -> both.get(0).asInt())
+                                        .toList())));
+                cluster.run("restart", Integer.toString(node));
+            }
         }
     }
 

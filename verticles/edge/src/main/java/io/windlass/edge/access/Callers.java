@@ -7,8 +7,10 @@ import io.windlass.kernel.endpoint.SharedTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +32,7 @@ public final class Callers {
     private final Optional<IdentityProvider> provider;
     private final boolean isLegacy;
     private final Quota ofStrangers;
-    private final Quota ofProvider;
+    private final EndUsers users;
     private final RefusedCredentials refused = new RefusedCredentials();
     private final Renewals renewals = new Renewals();
 
@@ -43,7 +45,7 @@ public final class Callers {
      * Accepts {@code keys} and those of {@code log}. If {@code keys} is empty, a caller without a
      * key is tenant 0 with all scopes.
      *
-     * @param quotas creates one quota per key, one for anonymous callers and one for all JWTs
+     * @param quotas creates one quota per key, one for anonymous callers and one per end user
      * @param isLegacy whether the rules of the first two releases hold: every {@code operate} key
      *     runs the cluster, and the tokens that a key alone has signed are accepted
      */
@@ -54,7 +56,7 @@ public final class Callers {
             Optional<IdentityProvider> provider,
             boolean isLegacy) {
         this.ofStrangers = quotas.get();
-        this.ofProvider = quotas.get();
+        this.users = new EndUsers(log, quotas);
         this.keys = new KeyTable(keys, log, quotas);
         this.log = log;
         this.provider = provider;
@@ -117,8 +119,11 @@ public final class Callers {
         }
         String token = credentials.token().or(credentials::secret).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
-                .flatMap(one -> one.refusal(token))
-                .orElse("the token expired, its key has ended, or this cluster does not trust"
+                .flatMap(one -> one.verify(token)
+                        .filter(user -> user.expiresAtMillis() > System.currentTimeMillis())
+                        .map(any -> "the user has signed out: get a JWT with a later iat")
+                        .or(() -> one.refusal(token)))
+                .orElse("the token expired, its key has ended, its user has signed out, or this cluster does not trust"
                         + " its signature: get another one");
     }
 
@@ -147,18 +152,25 @@ public final class Callers {
     public Optional<Caller> ofToken(String text) {
         Optional<String> keyId = PageToken.keyId(text);
         if (keyId.isEmpty()) {
-            return provider.flatMap(one -> one.verify(text)
-                            .map(user -> new Caller(
-                                    user,
-                                    ofProvider,
-                                    AllowedPaths.ANYWHERE,
-                                    log,
-                                    new Caller.Lease(text, user.expiresAtMillis(), () -> true))))
-                    .filter(Caller::isValid);
+            return provider.flatMap(one -> one.verify(text))
+                    .flatMap(user -> ofUser(
+                            user, AllowedPaths.ANYWHERE, text, () -> JwtVerifier.issuedAtMillis(text), () -> true));
         }
         return keyId.flatMap(keys::find)
-                .flatMap(key -> verify(text, key.key)
-                        .flatMap(token -> caller(key, token.principal(key.key.principal()), token.reach(), text)));
+                .flatMap(key -> verify(text, key.key).flatMap(token -> {
+                    Principal principal = token.principal(key.key.principal());
+                    return token.user().isEmpty()
+                            ? caller(key, principal, token.reach(), text)
+                            : ofUser(principal, token.reach(), text, token::issuedAtMillis, () -> keys.has(key));
+                }));
+    }
+
+    private Optional<Caller> ofUser(
+            Principal user, AllowedPaths reach, String token, LongSupplier issuedAtMillis, BooleanSupplier hasKey) {
+        EndUsers.Person person = users.of(user.tenant(), user.user().orElseThrow());
+        Caller.Lease lease = new Caller.Lease(
+                token, user.expiresAtMillis(), () -> hasKey.getAsBoolean() && person.isSignedIn(issuedAtMillis));
+        return Optional.of(new Caller(user, person, reach, log, lease)).filter(Caller::isValid);
     }
 
     /**
@@ -183,8 +195,15 @@ public final class Callers {
      * Signs a token; the first one gives the cluster its secret. Calls one of the two callbacks, on
      * this loop.
      */
-    public void sign(PageToken token, Consumer<String> onSigned, Consumer<Answer> onRefusal) {
-        ApiKey key = keys.find(token.keyId()).orElseThrow().key;
+    public void sign(PageToken wish, Consumer<String> onSigned, Consumer<Answer> onRefusal) {
+        ApiKey key = keys.find(wish.keyId()).orElseThrow().key;
+        // The clock that has timed the last sign-out may be ahead of this one.
+        PageToken token = wish.user()
+                .filter(any -> log.users().isPresent())
+                .map(name -> wish.issuedAt(Math.max(
+                        System.currentTimeMillis(),
+                        users.of(key.principal().tenant(), name).validSinceMillis())))
+                .orElse(wish);
         if (!keys.ring().secret().isEmpty()) {
             onSigned.accept(token.text(signer(keys.ring(), key)));
             return;

@@ -105,6 +105,13 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
                         TimeUnit.SECONDS.toMillis(claims.getNumber("exp").longValue())));
     }
 
+    /** The claim {@code iat} of a verified JWT; 0 if it has none. */
+    static long issuedAtMillis(String token) {
+        return claims(token).orElseThrow().getValue("iat") instanceof Number time
+                ? (long) (time.doubleValue() * 1_000)
+                : 0;
+    }
+
     private boolean isSigned(String token) {
         try {
             // The library verifies on the calling thread, and returns a completed future.

@@ -3,6 +3,7 @@ package io.windlass.edge.access;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.UserTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,5 +44,10 @@ public interface KeyLog extends AuditTrail {
     /** The id of the cluster that writes the log; empty until the node knows it. */
     default String cluster() {
         return "";
+    }
+
+    /** The committed records of end users; empty while the cluster writes a format without them. */
+    default Optional<UserTable> users() {
+        return Optional.empty();
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   page.(key's id).(claims).(HMAC-SHA256 of the preceding text)     both in base64url
- *   claims: expiry in seconds since 1970 | scopes | places | user=(name), separated by spaces
+ *   claims: expiry in seconds since 1970 | scopes | places | user=(name) | iat=(milliseconds), separated by spaces
  * </pre>
  *
  * @param keyId the id of the key that asked for it
@@ -32,11 +32,23 @@ import java.util.stream.Stream;
  * @param scopes the granted scopes
  * @param reach the paths for which it is valid
  * @param user the end user that it is limited to
+ * @param issuedAtMillis since 1970; 0 without a user, and before format 4
  */
-public record PageToken(String keyId, long expiresAt, Set<Scope> scopes, AllowedPaths reach, Optional<String> user) {
+public record PageToken(
+        String keyId,
+        long expiresAt,
+        Set<Scope> scopes,
+        AllowedPaths reach,
+        Optional<String> user,
+        long issuedAtMillis) {
+    private static final String ISSUED = "iat=";
     private static final String PREFIX = "page.";
     private static final String USER = "user=";
     private static final Pattern CLAIMS = Pattern.compile("[0-9]{1,15} [a-z+]+ .*");
+
+    PageToken issuedAt(long millis) {
+        return new PageToken(keyId, expiresAt, scopes, reach, user, millis);
+    }
 
     /** The text of this token; {@code signer} makes the MAC of a text. */
     String text(Function<String, byte[]> signer) {
@@ -45,6 +57,9 @@ public record PageToken(String keyId, long expiresAt, Set<Scope> scopes, Allowed
         claims.add(scopes.stream().map(Scope::word).sorted().collect(Collectors.joining("+")));
         claims.addAll(reach.places());
         user.ifPresent(name -> claims.add(USER + URLEncoder.encode(name, UTF_8)));
+        if (issuedAtMillis != 0) {
+            claims.add(ISSUED + issuedAtMillis);
+        }
         String signed = PREFIX + keyId + "." + encode(String.join(" ", claims).getBytes(UTF_8));
         return signed + "." + encode(signer.apply(signed));
     }
@@ -85,12 +100,18 @@ public record PageToken(String keyId, long expiresAt, Set<Scope> scopes, Allowed
                 keyId,
                 Long.parseLong(words.get(0)),
                 scopes,
-                new AllowedPaths(
-                        rest.stream().filter(word -> !word.startsWith(USER)).toList()),
-                rest.stream()
-                        .filter(word -> word.startsWith(USER))
-                        .map(word -> URLDecoder.decode(word.substring(USER.length()), UTF_8))
-                        .findFirst());
+                new AllowedPaths(rest.stream()
+                        .filter(word -> !word.startsWith(USER) && !word.startsWith(ISSUED))
+                        .toList()),
+                claim(rest, USER).map(name -> URLDecoder.decode(name, UTF_8)),
+                claim(rest, ISSUED).map(Long::parseLong).orElse(0L));
+    }
+
+    private static Optional<String> claim(List<String> words, String start) {
+        return words.stream()
+                .filter(word -> word.startsWith(start))
+                .map(word -> word.substring(start.length()))
+                .findFirst();
     }
 
     /**

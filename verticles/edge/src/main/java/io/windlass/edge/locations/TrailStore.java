@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -47,6 +48,11 @@ public final class TrailStore implements Trails {
     private final WorkerExecutor worker;
     private final Queue<Added> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
+
+    /** The steps of this turn of the loop. They leave for the other nodes before their receipt does. */
+    private final Sink unsent = new Sink(0);
+
+    private final long keptNanos;
     private final TrailMeters meters;
     private final Vertx vertx;
     private final List<Long> timers = new ArrayList<>();
@@ -61,7 +67,7 @@ public final class TrailStore implements Trails {
     /** A repeated fetch stores its steps twice, so one that has failed waits for this time. */
     private long refetchAtNanos;
 
-    private record Added(Id128 thing, Location step, boolean isOwn) {}
+    private record Added(Id128 thing, Location step) {}
 
     /** The limit beyond which steps are dropped; asked once a second. */
     public interface Room {
@@ -87,13 +93,14 @@ public final class TrailStore implements Trails {
         this.meters = meters;
         this.waitingMax = room.waitingBytes() / STEP_BYTES;
         this.clock = clock;
+        this.keptNanos = TimeUnit.DAYS.toNanos(days);
         this.peers = peers;
         this.files = new TrailFiles(directory, days);
         this.worker = vertx.createSharedWorkerExecutor("trails", 1);
         this.catchUp = new TrailCatchUp(peers, clock::epochNanos, this::read);
         // Must precede the first write, which changes the file's modification time.
         worker.executeBlocking(() -> files.missingSince(clock.epochNanos())).onSuccess(catchUp::begin);
-        peers.open(catchUp, (thing, step) -> add(new Added(thing, step, false)));
+        peers.open(catchUp, (thing, step) -> add(new Added(thing, step)));
         timers.add(vertx.setPeriodic(WRITE_MILLIS, timer -> {
             waitingMax = room.waitingBytes() / STEP_BYTES;
             catchUp.turn();
@@ -145,7 +152,19 @@ public final class TrailStore implements Trails {
 
     @Override
     public void add(Thing thing, Location step) {
-        add(new Added(thing.key(), step, true));
+        add(new Added(thing.key(), step));
+        synchronized (unsent) {
+            if (unsent.length() == 0) {
+                vertx.runOnContext(now -> replicate());
+            }
+            peers.add(thing.key(), step, unsent);
+        }
+    }
+
+    private void replicate() {
+        synchronized (unsent) {
+            peers.send(unsent);
+        }
     }
 
     private void add(Added added) {
@@ -170,7 +189,7 @@ public final class TrailStore implements Trails {
     @Override
     public void read(
             Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
-        run(() -> files.read(thing, fromNanos, toNanos, countMax))
+        run(() -> files.read(thing, Math.max(fromNanos, clock.epochNanos() - keptNanos), toNanos, countMax))
                 .onComplete(read -> onRead.accept(Optional.ofNullable(read.result())));
     }
 
@@ -205,15 +224,11 @@ public final class TrailStore implements Trails {
 
     private void write() throws IOException {
         Map<Id128, List<Location>> steps = new LinkedHashMap<>();
-        Sink own = new Sink(0);
+
         for (Added added = waiting.poll(); added != null; added = waiting.poll()) {
             waitingCount.decrementAndGet();
             steps.computeIfAbsent(added.thing(), thing -> new ArrayList<>()).add(added.step());
-            if (added.isOwn()) {
-                peers.add(added.thing(), added.step(), own);
-            }
         }
-        peers.send(own);
         if (!steps.isEmpty()) {
             files.add(steps, clock.epochNanos());
             hasFailed = false;

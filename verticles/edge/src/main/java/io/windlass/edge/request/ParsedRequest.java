@@ -5,6 +5,7 @@ import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.partition.Published;
 import java.util.Optional;
@@ -79,6 +80,11 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
     @Override
     public boolean writes(int format) {
         return published.writes(format);
+    }
+
+    @Override
+    public UserRoutes routes() {
+        return published.routes();
     }
 
     /** Fields are few and are constants, so a scan by reference is faster than a map. */

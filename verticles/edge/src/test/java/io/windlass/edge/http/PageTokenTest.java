@@ -105,7 +105,12 @@ class PageTokenTest {
     private String token(String path, long expiresAt) {
         CompletableFuture<String> text = new CompletableFuture<>();
         PageToken token = new PageToken(
-                reader.id(), expiresAt, Set.of(Endpoint.Scope.READ), new AllowedPaths(List.of(path)), Optional.empty());
+                reader.id(),
+                expiresAt,
+                Set.of(Endpoint.Scope.READ),
+                new AllowedPaths(List.of(path)),
+                Optional.empty(),
+                0);
         callers.sign(token, text::complete, refusal -> text.cancel(false));
         return text.join();
     }

@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
@@ -26,13 +27,13 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> before = state.friendship(pair);
         boolean isNew = before.isEmpty() || !before.get().state().isFriendship();
-        if (isNew && (state.isFull(pair.firstKey()) || state.isFull(pair.secondKey()))) {
+        if (isNew && state.isFull(pair, Link.FRIENDS)) {
             return Outcome.refused(FriendsRejection.TOO_MANY_FRIENDS);
         }
         Friendship after = after(state, Precision.EXACT, moment);
         Precision shown = shown(state, moment);
         return !isNew && before.get().isLike(after) && !state.isInvited(pair, isByFirst)
-                ? Outcome.answered(Answer.done(document(state, shown)))
+                ? Outcome.answered(Answer.done(document(state)))
                 : Outcome.logged(new Befriended(this, shown, isNew));
     }
 
@@ -55,21 +56,16 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
                 Friendship.State.TO_TELL,
                 endNanos,
                 moment.timeNanos(),
-                before.map(Friendship::pair).orElse(0L));
+                before.map(Friendship::pair).orElse(0L),
+                known.map(Friendship::link).orElse(Link.FRIENDS));
     }
 
     /** The precision with which the requesting user is shown afterwards. */
     Precision shown(Friends state, Moment moment) {
-        Friendship after = after(state, Precision.EXACT, moment);
-        return isByFirst ? after.firstShown() : after.secondShown();
+        return after(state, Precision.EXACT, moment).shown(isByFirst);
     }
 
-    FriendDocument document(Friends state, Precision shown) {
-        long untilNanos = state.sides(pair).until(isByFirst, endNanos);
-        return new FriendDocument(
-                isByFirst ? pair.first() : pair.second(),
-                isByFirst ? pair.second() : pair.first(),
-                shown,
-                untilNanos == Long.MAX_VALUE ? Optional.empty() : Optional.of(untilNanos));
+    FriendDocument document(Friends state) {
+        return FriendDocument.of(state, pair, isByFirst ? pair.first() : pair.second());
     }
 }

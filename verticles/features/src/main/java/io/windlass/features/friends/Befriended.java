@@ -24,7 +24,7 @@ record Befriended(Befriend cause, Precision shown, boolean isNew) implements Fri
 
     @Override
     public Answer answer(Friends state, Moment moment) {
-        FriendDocument document = cause.document(state, shown);
+        FriendDocument document = cause.document(state);
         return isNew ? Answer.created(document) : Answer.done(document);
     }
 }

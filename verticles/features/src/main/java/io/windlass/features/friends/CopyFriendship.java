@@ -1,7 +1,9 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.record.Message;
@@ -29,9 +31,31 @@ record CopyFriendship(
 
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
+        return unlessKnown(state, new FriendshipCopied(this));
+    }
+
+    Outcome<Friends> unlessKnown(Friends state, FriendsEvent event) {
         boolean isKnown = state.friendship(pair)
                 .filter(one -> one.decidedNanos() >= decidedNanos)
                 .isPresent();
-        return isKnown ? Outcome.answered(FriendsEvent.NOTHING) : Outcome.logged(new FriendshipCopied(this));
+        return isKnown ? Outcome.answered(FriendsEvent.NOTHING) : Outcome.logged(event);
+    }
+
+    void store(Friends state, Expiries.Sides sides, Link link) {
+        state.put(
+                new Friendship(
+                        pair.firstKey(),
+                        pair.secondKey(),
+                        firstShown,
+                        secondShown,
+                        hasEnded ? Friendship.State.ENDED : Friendship.State.COPY,
+                        endNanos,
+                        decidedNanos,
+                        state.friendship(pair).map(Friendship::pair).orElse(0L),
+                        link),
+                pair);
+        // Released events remove the row first, which decides its place in the table.
+        state.put(pair, Expiries.Sides.NONE, true);
+        state.put(pair, sides, true);
     }
 }

@@ -2,8 +2,8 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
@@ -21,11 +21,6 @@ final class Expiry {
         public void evolve(Friends state, Moment moment) {
             state.put(cause.wish().pair(), sides, false);
         }
-
-        @Override
-        public Answer answer(Friends state, Moment moment) {
-            return NOTHING;
-        }
     }
 
     /** A {@link CopyFriendship} of a friendship that has expiries. */
@@ -33,8 +28,7 @@ final class Expiry {
     record CopyExpiries(CopyFriendship copy, Expiries.Sides sides) implements FriendsCommand {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
-            Outcome<Friends> plain = copy.decide(state, moment);
-            return plain instanceof Outcome.Logged<Friends> ? Outcome.logged(new ExpiriesCopied(this)) : plain;
+            return copy.unlessKnown(state, new ExpiriesCopied(this));
         }
     }
 
@@ -43,13 +37,7 @@ final class Expiry {
     record ExpiriesCopied(CopyExpiries cause) implements FriendsEvent {
         @Override
         public void evolve(Friends state, Moment moment) {
-            new FriendshipCopied(cause.copy()).evolve(state, moment);
-            state.put(cause.copy().pair(), cause.sides(), true);
-        }
-
-        @Override
-        public Answer answer(Friends state, Moment moment) {
-            return NOTHING;
+            cause.copy().store(state, cause.sides(), Link.FRIENDS);
         }
     }
 
@@ -73,11 +61,6 @@ final class Expiry {
             Pair pair = cause.pair();
             state.put(state.friendship(pair).orElseThrow().hiding(isFirst, moment.timeNanos()), pair);
             state.put(pair, state.sides(pair).with(isFirst, Optional.empty()), false);
-        }
-
-        @Override
-        public Answer answer(Friends state, Moment moment) {
-            return NOTHING;
         }
     }
 }

@@ -18,6 +18,9 @@ interface FriendsCauses extends Feature<Friends> {
             if (event instanceof Expiry.ExpiriesCopied copied) {
                 return ofCopy(group, copied.cause().copy());
             }
+            if (event instanceof Relate.LinkCopied copied) {
+                return ofCopy(group, copied.cause().copy());
+            }
             return event instanceof FriendshipConfirmed confirmed
                     ? ofConfirmation(group, confirmed.cause())
                     : IntStream.empty();

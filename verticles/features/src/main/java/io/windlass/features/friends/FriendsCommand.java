@@ -8,6 +8,8 @@ sealed interface FriendsCommand extends RecordCommand<Friends>
         permits PutUser,
                 Befriend,
                 Share,
+                Relate,
+                Relate.CopyLink,
                 Unfriend,
                 CopyFriendship,
                 ConfirmFriendship,

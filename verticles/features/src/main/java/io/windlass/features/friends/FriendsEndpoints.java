@@ -12,18 +12,19 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The endpoints for users and friendships. */
 final class FriendsEndpoints {
@@ -42,8 +43,29 @@ final class FriendsEndpoints {
             CONDITIONS.guard(putUser()),
             ListUsers.endpoint(PROFILE),
             findUser(),
-            befriend(),
-            unfriend(),
+            CONDITIONS.guard(withTerms(
+                    RecordEndpoint.put(
+                            403,
+                            FRIEND,
+                            Endpoint.Scope.WRITE,
+                            "Creates a friendship, or changes the user's precision and expiry"),
+                    Relate.Move.PUT,
+                    Answer.Success.DONE,
+                    Answer.Success.CREATED)),
+            step(417, Relate.Move.INVITE, "Invites another user"),
+            step(421, Relate.Move.ACCEPT, "Accepts an invitation"),
+            step(425, Relate.Move.DECLINE, "Declines an invitation"),
+            step(429, Relate.Move.SHARE, "Changes the user's precision and expiry, and nothing else"),
+            step(433, Relate.Move.BLOCK, "Blocks another user"),
+            step(437, Relate.Move.UNBLOCK, "Lifts the user's block"),
+            RecordEndpoint.delete(404, FRIEND, Endpoint.Scope.WRITE, "Ends a friendship")
+                    .serves(
+                            FindFriend.class,
+                            form -> new Verb.Submit<Friends>(
+                                    Result.of(
+                                            Result.Member.of(FriendsFields.USER_ID),
+                                            Result.Member.of(FriendsFields.FRIEND_ID)),
+                                    request -> form.read(request).intent(Unfriend::new))),
             RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
                     .asks(ListFriends.class, ListFriends.Page.class),
             Preconditions.withIfMatch(RecordEndpoint.delete(
@@ -53,7 +75,7 @@ final class FriendsEndpoints {
                             RecordEndpoint.result(UserDeletion.Deleted.class),
                             Answer.Success.DONE,
                             (user, request) ->
-                                    Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH))))),
+                                    Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH), request)))),
             RecordEndpoint.get(412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
                     .asks(FindFriend.class, FriendDocument.class));
 
@@ -61,9 +83,7 @@ final class FriendsEndpoints {
 
     /** The two users of a friendship, and its terms. */
     record FriendRequest(
-            @Tenant int tenant,
-            @Property(value = "The user.", example = "u1") String userId,
-            @Property(value = "The friend.", example = "u2") String friendId,
+            FindFriend users,
 
             @Property("The precision with which the friend sees the user's location.")
             Optional<Precision> precision,
@@ -88,11 +108,21 @@ final class FriendsEndpoints {
         @Override
         public Finding<Friends> ask(Friends committed, Moment now) {
             return Finding.found(
-                    committed
-                            .graph()
-                            .find(user.key(), new UserId(user.tenant(), friendId).key())
-                            .map(shown -> ListFriends.document(user, shown, friendId)),
-                    FriendsRejection.NOT_FRIENDS);
+                    FriendDocument.of(committed, pair(), user.userId()).ifKnown(), FriendsRejection.NOT_FRIENDS);
+        }
+
+        private Pair pair() {
+            return Pair.of(user.tenant(), user.userId(), friendId);
+        }
+
+        /** Routes the command that is made of the pair, and of whether the user is its first. */
+        Read<Verb.Intent<Friends>> intent(BiFunction<Pair, Boolean, FriendsCommand> command) {
+            return user.userId().equals(friendId)
+                    ? Read.bad(
+                            SAME_USER, FriendsFields.FRIEND_ID.name(), "user_id and friend_id must be different users")
+                    : Read.good(new Verb.Intent<>(
+                            pair().toFirst(),
+                            command.apply(pair(), pair().second().equals(friendId))));
         }
     }
 
@@ -140,58 +170,42 @@ final class FriendsEndpoints {
                         request -> Read.good(new Verb.Inquiry<>(route(request), new FindUser(user(request))))));
     }
 
-    private static Endpoint<Friends> befriend() {
-        return RecordEndpoint.put(
-                        403,
-                        FRIEND,
-                        Endpoint.Scope.WRITE,
-                        "Creates a friendship, or changes the user's precision and expiry")
-                .serves(
-                        FriendRequest.class,
+    private static Endpoint<Friends> step(int number, Relate.Move move, String summary) {
+        RecordEndpoint route = RecordEndpoint.post(
+                number, FRIEND + "/" + move.name().toLowerCase(Locale.ROOT), Endpoint.Scope.WRITE, summary);
+        return move.hasTerms()
+                ? withTerms(route, move, Answer.Success.DONE)
+                : route.serves(
+                        FindFriend.class,
                         form -> new Verb.Submit<>(
                                 RecordEndpoint.result(FriendDocument.class),
-                                List.of(Answer.Success.DONE, Answer.Success.CREATED),
-                                request -> {
-                                    FriendRequest read = form.read(request);
-                                    return pair(read.tenant(), read.userId(), read.friendId())
-                                            .then(pair -> Read.good(
-                                                    befriend(pair, read, request, !form.names(request, "expires_at"))));
-                                }));
+                                request -> form.read(request)
+                                        .intent((pair, isByFirst) -> Relate.of(move, pair, isByFirst))));
     }
 
-    private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read, Request request, boolean keepsEnd) {
-        boolean isByFirst = read.userId().equals(pair.first());
-        long endNanos = read.expiresAtNanos().orElse(Long.MAX_VALUE);
-        Befriend wish = new Befriend(pair, isByFirst, read.precision(), endNanos);
-        // A key speaks for both users; a token is in the hands of one of them.
-        boolean isByKey = request.principal().kind() != Principal.Kind.TOKEN;
-        return new Verb.Intent<>(pair.toFirst(), new Share(wish, keepsEnd, isByKey));
+    private static Endpoint<Friends> withTerms(RecordEndpoint route, Relate.Move move, Answer.Success... successes) {
+        return route.serves(
+                FriendRequest.class,
+                form -> new Verb.Submit<>(
+                        RecordEndpoint.result(FriendDocument.class),
+                        List.of(successes),
+                        request -> relate(move, form.read(request), request, !form.names(request, "expires_at"))));
     }
 
-    private static Endpoint<Friends> unfriend() {
-        Field<String> user = FriendsFields.USER_ID;
-        Field<String> friend = FriendsFields.FRIEND_ID;
-        return new Endpoint<>(
-                404,
-                Endpoint.Method.DELETE,
-                FRIEND,
-                Endpoint.Scope.WRITE,
-                "Ends a friendship",
-                List.of(user, friend),
-                Optional.empty(),
-                new Verb.Submit<>(Result.of(Result.Member.of(user), Result.Member.of(friend)), request -> {
-                    String by = request.get(user);
-                    return pair(request.tenant(), by, request.get(friend)).then(pair -> Read.good(unfriend(pair, by)));
-                }));
-    }
-
-    private static Verb.Intent<Friends> unfriend(Pair pair, String by) {
-        return new Verb.Intent<>(pair.toFirst(), new Unfriend(pair, by.equals(pair.first())));
-    }
-
-    private static Read<Pair> pair(int tenant, String user, String friend) {
-        return user.equals(friend)
-                ? Read.bad(SAME_USER, FriendsFields.FRIEND_ID.name(), "user_id and friend_id must be different users")
-                : Read.good(Pair.of(tenant, user, friend));
+    private static Read<Verb.Intent<Friends>> relate(
+            Relate.Move move, FriendRequest read, Request request, boolean keepsEnd) {
+        boolean isOld = move == Relate.Move.PUT && !request.writes(Relate.FORMAT);
+        if (isOld && request.find(Preconditions.IF_MATCH).isPresent()) {
+            return Read.bad(FieldType.UNKNOWN_FIELD, "if_match", "If-Match needs format 4: finish the upgrade");
+        }
+        // The PUT of a key speaks for both users; a token is in the hands of one of them.
+        boolean isForBoth = move == Relate.Move.PUT && request.principal().kind() != Principal.Kind.TOKEN;
+        return read.users.intent((pair, isByFirst) -> {
+            Share terms = new Share(
+                    new Befriend(pair, isByFirst, read.precision, read.expiresAtNanos.orElse(Long.MAX_VALUE)),
+                    keepsEnd,
+                    isForBoth);
+            return isOld ? terms : new Relate(move, terms);
+        });
     }
 }

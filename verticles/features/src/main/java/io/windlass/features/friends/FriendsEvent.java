@@ -9,6 +9,8 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
         permits UserPut,
                 Befriended,
                 Invited,
+                Relate.LinkSet,
+                Relate.LinkCopied,
                 Unfriended,
                 FriendshipCopied,
                 FriendshipConfirmed,

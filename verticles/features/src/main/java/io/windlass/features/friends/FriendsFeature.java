@@ -59,9 +59,19 @@ public final class FriendsFeature implements FriendsCauses {
     @Override
     public AccessRules access() {
         return AccessRules.of(name())
-                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410, 411, 412)
+                .forUser("user_id", 401, 402, 403, 404, 407, 408, 409, 410, 411, 412, 417, 421, 425, 429, 433, 437)
                 .forUser("user", 405)
                 .forUser("locations", 406);
+    }
+
+    @Override
+    public List<String> userRoutes() {
+        return List.of(
+                "GET /v1/users/{}",
+                "GET /v1/users/{}/friends",
+                "GET /v1/users/{}/friends?state=blocked",
+                "GET /v1/users/{}/locations",
+                "DELETE /v1/users/{}");
     }
 
     @Override
@@ -76,9 +86,7 @@ public final class FriendsFeature implements FriendsCauses {
 
     @Override
     public List<MessageType<Command<Friends>>> commands() {
-        List<MessageType<Command<Friends>>> own = MessageTypes.of(FriendsCommand.class);
-        return Stream.concat(own.stream(), Stream.of(FriendsEndpoints.CONDITIONS.command(own)))
-                .toList();
+        return FriendsEndpoints.CONDITIONS.commands(MessageTypes.<Command<Friends>>of(FriendsCommand.class));
     }
 
     @Override
@@ -100,8 +108,7 @@ public final class FriendsFeature implements FriendsCauses {
 
     @Override
     public List<Rejection> rejections() {
-        return Stream.<Rejection>concat(Stream.of(FriendsRejection.values()), Stream.of(Preconditions.Refusal.values()))
-                .toList();
+        return Preconditions.withRefusal(FriendsRejection.values());
     }
 
     @Override

@@ -16,7 +16,7 @@ final class FriendsFields {
     /** About half the earth's circumference. */
     private static final int MILES_MAX = 12_500;
 
-    private static final int REPORTS_MAX = 1_000;
+    static final int REPORTS_MAX = 1_000;
     private static final FieldType<String> NAME = FieldTypes.name(FieldType.INVALID_FIELD);
 
     static final Field<String> USER_ID = Field.path("user_id", NAME, "u1");

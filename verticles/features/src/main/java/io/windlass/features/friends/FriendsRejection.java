@@ -12,7 +12,9 @@ enum FriendsRejection implements Rejection {
     /** The user has no recent location. */
     LOCATION_UNKNOWN(1218, 404, "The user has not sent a location recently"),
     /** One of the two has {@link FriendCount#MAX} friends. */
-    TOO_MANY_FRIENDS(1219, 422, "One of the two users has 5,000 friends: end a friendship first");
+    TOO_MANY_FRIENDS(1219, 422, "One of the two users has 5,000 friends or invitations: end one first"),
+    BLOCKED(1221, 409, "One of the two users has blocked the other"),
+    NOT_INVITED(1225, 404, "The other user has sent no invitation");
 
     private final Terms terms;
 

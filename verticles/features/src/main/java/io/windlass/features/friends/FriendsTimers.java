@@ -2,6 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.rule.Command;
@@ -24,6 +25,10 @@ record FriendsTimers(LiveRules rules) {
         committed.deletedAfter(0, DUE_MAX).stream()
                 .filter(user -> deadlines.delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
                 .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
+        committed
+                .oldInvitations
+                .between(0, 0, DUE_MAX)
+                .forEach(old -> due.add(Relate.of(Relate.Move.UPGRADE, old.pair(), true)));
         return due;
     }
 
@@ -35,7 +40,9 @@ record FriendsTimers(LiveRules rules) {
                     Expiries.Sides sides = committed.sides(pair);
                     return new Errand<Friends>(
                             pair.toSecond(),
-                            sides.equals(Expiries.Sides.NONE) ? copy : new Expiry.CopyExpiries(copy, sides),
+                            friendship.link() != Link.FRIENDS
+                                    ? new Relate.CopyLink(copy, sides, friendship.link())
+                                    : sides.equals(Expiries.Sides.NONE) ? copy : new Expiry.CopyExpiries(copy, sides),
                             pair.toFirst(),
                             new ConfirmFriendship(pair, friendship.decidedNanos()));
                 })

@@ -2,7 +2,6 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -14,10 +13,5 @@ record FriendshipConfirmed(ConfirmFriendship cause) implements FriendsEvent {
         Friendship before = state.friendship(cause.pair()).orElseThrow();
         boolean isFriendship = before.state().isFriendship();
         state.put(before.with(isFriendship ? Friendship.State.TOLD : Friendship.State.ENDED), cause.pair());
-    }
-
-    @Override
-    public Answer answer(Friends state, Moment moment) {
-        return NOTHING;
     }
 }

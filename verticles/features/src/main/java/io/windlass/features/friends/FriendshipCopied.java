@@ -2,9 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
-import io.windlass.features.friends.state.Friendship;
-import io.windlass.features.friends.state.Pair;
-import io.windlass.kernel.answer.Answer;
+import io.windlass.features.friends.state.Link;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -13,23 +11,6 @@ import io.windlass.kernel.rule.Moment;
 record FriendshipCopied(CopyFriendship cause) implements FriendsEvent {
     @Override
     public void evolve(Friends state, Moment moment) {
-        Pair pair = cause.pair();
-        state.put(
-                new Friendship(
-                        pair.firstKey(),
-                        pair.secondKey(),
-                        cause.firstShown(),
-                        cause.secondShown(),
-                        cause.hasEnded() ? Friendship.State.ENDED : Friendship.State.COPY,
-                        cause.endNanos(),
-                        cause.decidedNanos(),
-                        state.friendship(pair).map(Friendship::pair).orElse(0L)),
-                pair);
-        state.put(pair, Expiries.Sides.NONE, true);
-    }
-
-    @Override
-    public Answer answer(Friends state, Moment moment) {
-        return NOTHING;
+        cause.store(state, Expiries.Sides.NONE, Link.FRIENDS);
     }
 }

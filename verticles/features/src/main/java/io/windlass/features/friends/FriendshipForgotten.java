@@ -1,7 +1,6 @@
 package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -11,10 +10,5 @@ record FriendshipForgotten(ForgetFriendship cause) implements FriendsEvent {
     @Override
     public void evolve(Friends state, Moment moment) {
         state.forget(cause.pair());
-    }
-
-    @Override
-    public Answer answer(Friends state, Moment moment) {
-        return NOTHING;
     }
 }

@@ -19,7 +19,6 @@ record Invited(Share cause) implements FriendsEvent {
 
     @Override
     public Answer answer(Friends state, Moment moment) {
-        return Answer.created(
-                cause.wish().document(state, cause.wish().precision().orElse(Precision.EXACT)));
+        return Answer.created(cause.wish().document(state));
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
-import io.windlass.features.friends.state.Shown;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
@@ -16,7 +15,13 @@ import java.util.Optional;
 
 /** Lists a user's friendships, ordered by the friend's id. */
 record ListFriends(
-        UserId user, @Pages.Limit int limit, @Pages.Cursor Optional<String> cursor) implements Question<Friends> {
+        UserId user,
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor,
+
+        @Property("The state to list; by default friends and invited.")
+        Optional<FriendDocument.Relation> state)
+        implements Question<Friends> {
 
     /** A page of the list. */
     record Page(
@@ -29,17 +34,14 @@ record ListFriends(
     @Override
     public Finding<Friends> ask(Friends committed, Moment now) {
         String after = cursor.orElse("");
-        List<FriendDocument> rest = committed.graph().shownTo(user.key()).stream()
-                .map(shown -> document(user, shown, committed.friendId(shown)))
+        List<FriendDocument> rest = committed
+                .pairsOf(user)
+                .map(pair -> FriendDocument.of(committed, pair, user.userId()))
+                .filter(one -> state.map(one.state()::equals).orElse(one.state() != FriendDocument.Relation.BLOCKED))
                 .filter(one -> one.friendId().compareTo(after) > 0)
                 .sorted(Comparator.comparing(FriendDocument::friendId))
                 .toList();
         Page page = new Page(rest.stream().limit(limit).toList(), Pages.next(rest, limit, FriendDocument::friendId));
         return new Finding.Found<>(Answer.done(page));
-    }
-
-    static FriendDocument document(UserId user, Shown shown, String friendId) {
-        Optional<Long> end = Optional.of(shown.untilNanos()).filter(nanos -> nanos != Long.MAX_VALUE);
-        return new FriendDocument(user.userId(), friendId, shown.precision(), end);
     }
 }

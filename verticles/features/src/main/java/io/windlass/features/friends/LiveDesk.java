@@ -5,6 +5,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.Outbox;
 import io.windlass.kernel.signal.SharedMessage;
@@ -20,6 +21,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Serves the nearby-friends clients of one event loop.
@@ -34,6 +36,10 @@ final class LiveDesk implements SignalDesk {
     /** Each push is a system call, and the event loop reads nothing during a flush. */
     private static final int SESSIONS_PER_FLUSH = 64;
 
+    /** The locations that a desk keeps for new leaders, of about 200 bytes each. */
+    private static final int SENT_MAX = 32_000;
+
+    private final List<SentLocations> sent;
     private final int partitions;
     private final LiveRules rules;
     private final Outbox<Integer> out;
@@ -71,6 +77,10 @@ final class LiveDesk implements SignalDesk {
         this.partitions = partitions;
         this.rules = rules;
         this.out = out;
+        int each = Math.max(SENT_MAX / partitions, FriendsFields.REPORTS_MAX);
+        this.sent = IntStream.range(0, partitions)
+                .mapToObj(index -> new SentLocations(() -> out.to(index), each))
+                .toList();
     }
 
     /** Opens a session that follows a user's friends within {@code radiusMetres}. */
@@ -92,12 +102,35 @@ final class LiveDesk implements SignalDesk {
         if (session.isNews(self)) {
             placed(session, self);
         }
-        tell(Signal.SEEN, session.number(), session.user(), self, accuracyMetres);
+        publish(session.number(), session.user(), self, accuracyMetres);
     }
 
-    /** Publishes a location that was reported without a session. */
-    void moved(int tenant, Sighting sighting, int accuracyMetres) {
-        tell(Signal.SEEN, 0, user(tenant, sighting.user()), sighting, accuracyMetres);
+    /** Publishes the locations of a request, and answers when their leaders have them. */
+    void report(int tenant, List<LocationReport> reports, long nowNanos, Consumer<Answer> onAnswer) {
+        Answer accepted = Answer.done(body -> body.number("accepted", reports.size()));
+        Set<Integer> open = new HashSet<>();
+        for (LocationReport report : reports) {
+            LiveSession.User user = user(tenant, report.user().orElseThrow());
+            publish(0, user, report.sighting(user.name(), nowNanos), report.accuracyMetres());
+            open.add(user.home());
+        }
+        if (open.isEmpty()) {
+            onAnswer.accept(accepted);
+        }
+        for (int partition : open) {
+            sent.get(partition).await(nowNanos + ANSWER_NANOS, isReceived -> {
+                if (open.remove(partition) && (open.isEmpty() || !isReceived)) {
+                    open.clear();
+                    onAnswer.accept(isReceived ? accepted : Unavailable.UNDER_WAY);
+                }
+            });
+        }
+    }
+
+    private void publish(int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
+        Runnable send = () -> tell(Signal.SEEN, client, user, sighting, accuracyMetres);
+        send.run();
+        sent.get(user.home()).add(send);
     }
 
     /** Changes the radius of a session. */
@@ -146,6 +179,7 @@ final class LiveDesk implements SignalDesk {
 
     @Override
     public void changed(int partition, long nowNanos) {
+        sent.get(partition).resend();
         // Before the joins, whose answers would lack the friends that have no connection.
         Set<Map.Entry<Integer, Sighting>> repeated = new HashSet<>();
         sessions.forEach(session -> {
@@ -184,6 +218,7 @@ final class LiveDesk implements SignalDesk {
 
     @Override
     public void turn(long nowNanos) {
+        sent.forEach(one -> one.turn(nowNanos));
         while (!checks.isEmpty() && checks.element().atNanos() <= nowNanos) {
             LiveSession session = checks.remove().session();
             if (sessions.find(session.number()) == session) {
@@ -231,8 +266,12 @@ final class LiveDesk implements SignalDesk {
     }
 
     private void circle(int partition, Source signals) {
-        LiveSession session = sessions.find(signals.u32());
+        int client = signals.u32();
+        LiveSession session = sessions.find(client);
         int round = signals.u32();
+        if (client == 0) {
+            sent.get(partition).received(round);
+        }
         Set<String> names = new HashSet<>();
         for (int count = signals.u32(); count > 0; count--) {
             Sighting sighting = Sighting.read(signals);

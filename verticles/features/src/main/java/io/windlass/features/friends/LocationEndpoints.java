@@ -108,12 +108,7 @@ final class LocationEndpoints {
     }
 
     private static void report(SignalDesk desk, Request request, long nowNanos, Consumer<Answer> onAnswer) {
-        List<LocationReport> reports = request.get(FriendsFields.LOCATIONS);
-        for (LocationReport report : reports) {
-            String user = report.user().orElseThrow();
-            ((LiveDesk) desk).moved(request.tenant(), report.sighting(user, nowNanos), report.accuracyMetres());
-        }
-        onAnswer.accept(Answer.done(out -> out.number("accepted", reports.size())));
+        ((LiveDesk) desk).report(request.tenant(), request.get(FriendsFields.LOCATIONS), nowNanos, onAnswer);
     }
 
     private static Endpoint<Friends> history(Trails trails) {

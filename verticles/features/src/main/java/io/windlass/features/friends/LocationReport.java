@@ -21,11 +21,15 @@ import java.util.Optional;
  */
 record LocationReport(Optional<String> user, Coordinates place, Optional<Long> timeNanos, int accuracyMetres)
         implements NameHolder {
+    /** The history has 16 bits for it. Phones send a negative accuracy for an unknown one. */
+    private static final int ACCURACY_MAX = 65_535;
+
     private static final Field<String> USER = FriendsFields.USER;
     private static final Field<Long> LATITUDE = Field.body("latitude", new Scaled(7, -90, 90), "37.5");
     private static final Field<Long> LONGITUDE = Field.body("longitude", new Scaled(7, -180, 180), "127.1");
     private static final Field<Long> TIME = Field.optional("time", new MomentType(), "2026-11-22T09:00:00Z");
-    private static final Field<Long> ACCURACY = Field.optional("accuracy_m", new Scaled(0, 0, 65_535), "12");
+    private static final Field<Long> ACCURACY =
+            Field.optional("accuracy_m", new Scaled(0, Integer.MIN_VALUE, Integer.MAX_VALUE), "12");
 
     private static final List<Field<?>> FIELDS = List.of(LATITUDE, LONGITUDE, TIME, ACCURACY, USER);
 
@@ -61,13 +65,14 @@ record LocationReport(Optional<String> user, Coordinates place, Optional<Long> t
             for (int i = 0; i < fields.size(); i++) {
                 Field<?> field = fields.get(i);
                 Object value = members.get(field.name());
-                if (value == null) {
+                known += members.containsKey(field.name()) ? 1 : 0;
+                if (value == null || value.equals(FieldType.NULL)) {
                     if (field.missing().isPresent()) {
                         return new Read.Bad<>(field.missing().get());
                     }
                 } else if (field.read(value) instanceof Read.Good<?> good) {
                     values[i] = good.value();
-                    known++;
+
                 } else {
                     return new Read.Bad<>(((Read.Bad<?>) field.read(value)).why());
                 }
@@ -88,7 +93,7 @@ record LocationReport(Optional<String> user, Coordinates place, Optional<Long> t
                     Optional.ofNullable((String) values[4]),
                     new Coordinates(((Long) values[0]).intValue(), ((Long) values[1]).intValue()),
                     Optional.ofNullable((Long) values[2]),
-                    accuracy == null ? 0 : accuracy.intValue());
+                    accuracy == null ? 0 : Math.max(0, Math.min(ACCURACY_MAX, accuracy.intValue())));
         }
 
         @Override

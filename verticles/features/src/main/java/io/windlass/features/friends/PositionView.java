@@ -229,7 +229,7 @@ final class PositionView implements SignalView {
         Trails.Thing thing = new Trails.Thing(user, tenant, sighting.user());
         Trails.Location step =
                 new Trails.Location(sighting.timeNanos(), sighting.place().packed(), accuracyMetres);
-        if (isKept) {
+        if (isKept && !deletions.isErased(user, sighting.timeNanos())) {
             trails.add(thing, step);
         }
         // A device may send old locations that it buffered while offline.

@@ -3,6 +3,7 @@ package io.windlass.features.friends;
 import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
@@ -23,21 +24,44 @@ import java.util.Optional;
 record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements FriendsCommand, AddsRows {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        Optional<Friendship> known =
-                state.friendship(wish.pair()).filter(one -> one.state().isFriendship());
-        Expiries.Sides before = state.sides(wish.pair());
-        Expiries.Sides after = keepsEnd ? before : withEnd(before, known);
-        long endNanos = after.last().or(() -> known.map(Friendship::endNanos)).orElse(wish.endNanos());
-        Befriend whole = new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
-        Outcome<Friends> plain = whole.decide(state, moment);
-        if (!(plain instanceof Outcome.Logged<Friends>) && (known.isEmpty() || after.equals(before))) {
+        Outcome<Friends> plain = whole(state).decide(state, moment);
+        boolean isNew = known(state).isEmpty();
+        if (!(plain instanceof Outcome.Logged<Friends>) && (isNew || keepsSides(state))) {
             return plain;
         }
-        Event<Friends> event = known.isEmpty() && !isByKey
-                ? new Invited(this)
-                : new Befriended(whole, whole.shown(state, moment), known.isEmpty());
+        return logged(state, isNew && !isByKey ? new Invited(this) : befriended(state, isNew, moment));
+    }
+
+    Befriended befriended(Friends state, boolean isNew, Moment moment) {
+        Befriend whole = whole(state);
+        return new Befriended(whole, whole.shown(state, moment), isNew);
+    }
+
+    /** Logs {@code event} behind the change of the expiries, if there is one. */
+    Outcome.Logged<Friends> logged(Friends state, Event<Friends> event) {
         return new Outcome.Logged<>(
-                after.equals(before) ? List.of(event) : List.of(new Expiry.ExpirySet(this, after), event));
+                keepsSides(state) ? List.of(event) : List.of(new Expiry.ExpirySet(this, sides(state)), event));
+    }
+
+    private Optional<Friendship> known(Friends state) {
+        return state.friendship(wish.pair()).filter(one -> one.state().isFriendship());
+    }
+
+    private boolean keepsSides(Friends state) {
+        return sides(state).equals(state.sides(wish.pair()));
+    }
+
+    private Expiries.Sides sides(Friends state) {
+        Expiries.Sides before = state.sides(wish.pair());
+        return keepsEnd ? before : withEnd(before, known(state));
+    }
+
+    private Befriend whole(Friends state) {
+        long endNanos = sides(state)
+                .last()
+                .or(() -> known(state).map(Friendship::endNanos))
+                .orElse(wish.endNanos());
+        return new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
     }
 
     private Expiries.Sides withEnd(Expiries.Sides before, Optional<Friendship> known) {
@@ -46,7 +70,7 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
         // A friend who has followed this user's expiry has agreed to that time, and to no later
         // one.
         return known.filter(one -> !isByKey && before.own(!isFirst).isEmpty())
-                .filter(one -> (isFirst ? one.secondShown() : one.firstShown()) != Precision.OFF)
+                .filter(one -> one.link() == Link.FRIENDS && one.shown(!isFirst) != Precision.OFF)
                 .filter(one -> wish.endNanos() > one.endNanos())
                 .map(one -> after.with(!isFirst, Optional.of(one.endNanos())))
                 .orElse(after);

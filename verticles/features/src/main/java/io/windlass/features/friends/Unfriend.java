@@ -1,16 +1,15 @@
 package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
-import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.Optional;
 
 /**
- * Ends a friendship on request.
+ * Ends a friendship, an invitation or the user's own block.
  *
  * @param isByFirst whether the first user of {@code pair} made the request
  */
@@ -18,9 +17,8 @@ import java.util.Optional;
 record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand, FreesSpace {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        Optional<Friendship> friendship =
-                state.friendship(pair).filter(one -> one.state().isFriendship());
-        return friendship.isPresent()
+        Link link = state.link(pair);
+        return link != Link.NONE && !link.isBlockBy(!isByFirst)
                 ? Outcome.logged(new Unfriended(this))
                 : Outcome.refused(FriendsRejection.NOT_FRIENDS);
     }

@@ -2,12 +2,16 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
+import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -18,6 +22,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Deletes a user: first the friendships, in the partitions that own them, then the rest. Each step
@@ -25,7 +30,7 @@ import java.util.Optional;
  *
  * @param tags those of {@code If-Match}; they are checked before the first step
  */
-record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends> {
+record UserDeletion(UserId user, Optional<String> tags, Request request) implements Plan<Friends> {
     /** The friendships that one command ends. */
     private static final int STEP = 200;
 
@@ -53,7 +58,18 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
     private Step<Friends, Answer> unfriend(int partition, int partitions) {
         if (partition == partitions) {
-            return Plan.submit(Route.at(user.home(partitions)), new DeleteUser(user));
+            Supplier<Step<Friends, Answer>> delete =
+                    () -> Plan.submit(Route.at(user.home(partitions)), new DeleteUser(user));
+            // A user needs the token to repeat a failed deletion, and the phone reports on until the token ends.
+            return request.writes(UserRoutes.FORMAT)
+                    ? delete.get()
+                            .then(() -> request.routes()
+                                    .call(
+                                            Principal.unrestricted(Principal.Kind.NODE, user.tenant()),
+                                            UserRoutes.SIGN_OUT,
+                                            user.userId()))
+                            .then(delete)
+                    : delete.get();
         }
         Route route = Route.at(partition);
         return Plan.read(route, new FindOwned(user))
@@ -67,17 +83,21 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
     private record FindOwned(UserId user) implements RowLookup<Friends, List<String>> {
         @Override
         public List<String> read(Friends committed, Moment now) {
-            return committed.graph().shownTo(user.key()).stream()
-                    .map(committed::friendId)
-                    .filter(friend -> isOwned(committed, Pair.of(user.tenant(), user.userId(), friend)))
+            return committed
+                    .pairsOf(user)
+                    .filter(pair -> isOwned(committed, pair))
+                    .map(pair -> pair.other(user.userId()))
                     .limit(STEP)
                     .toList();
         }
     }
 
+    /** The block of another user outlasts the deletion, which would otherwise be a way around it. */
     private static boolean isOwned(Friends state, Pair pair) {
         return state.friendship(pair)
-                .filter(one -> one.state().isFriendship() && one.state() != Friendship.State.COPY)
+                .filter(one -> one.state().isFriendship()
+                        && one.state() != Friendship.State.COPY
+                        && one.link() != Link.BOTH_BLOCK)
                 .isPresent();
     }
 
@@ -142,11 +162,6 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
         @Override
         public void evolve(Friends state, Moment moment) {
             state.forgetDeleted(cause.user().key());
-        }
-
-        @Override
-        public Answer answer(Friends state, Moment moment) {
-            return NOTHING;
         }
     }
 }

@@ -101,6 +101,11 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
     }
 
     @Override
+    public List<String> userRoutes() {
+        return List.of("GET /v1/reservations?user={}", "POST /v1/users/{}/erase-guest");
+    }
+
+    @Override
     public List<RowType<?>> tables() {
         return Hotels.TABLES;
     }

@@ -67,8 +67,14 @@ public final class LeaderboardFeature implements WinnersDueWork {
     @Override
     public AccessRules access() {
         return AccessRules.of("leaderboards", "id", "prefix")
-                .forUser("user", 205, 206, 207, 209)
+                .forUser("user", 205, 206, 207, 209, 249)
+                .forUser("user_id", 241)
                 .forUser(AccessRules.ANY_USER, 204, 210, 214);
+    }
+
+    @Override
+    public List<String> userRoutes() {
+        return List.of("GET /v1/users/{}/scores", "DELETE /v1/users/{}/scores");
     }
 
     @Override

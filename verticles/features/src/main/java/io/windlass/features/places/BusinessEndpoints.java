@@ -51,7 +51,7 @@ final class BusinessEndpoints {
         return BusinessCommand.CONDITIONS.guard(endpoint.submits(
                 NamedBusiness.class,
                 Listing.Shown.class,
-                (business, request) -> business.command(),
+                (business, request) -> business.command().then(put -> OwnerEndpoints.guard(put, request)),
                 Success.DONE,
                 Success.CREATED));
     }

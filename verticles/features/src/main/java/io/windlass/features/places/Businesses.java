@@ -1,11 +1,14 @@
 package io.windlass.features.places;
 
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
 
 /** The businesses of one partition and their spatial indexes. */
 final class Businesses {
+    final Records<Business.Id, Ownership> owners;
+    final NameIndex<Ownership> byOwner;
     private final Records<Business.Id, Business> rows;
     private final Records<Business.Id, Profile.Row> profiles;
     private final Records<FurtherCategory.Key, FurtherCategory> categories;
@@ -16,6 +19,12 @@ final class Businesses {
         profiles = Profile.ROWS.in(source);
         categories = FurtherCategory.ROWS.in(source);
         indexes = new BusinessIndexes(rows, categories);
+        owners = Ownership.ROWS.in(source);
+        byOwner = owners.namedBy(one -> one.id().tenant(), Ownership::sortKey);
+    }
+
+    Optional<String> owner(Business.Id id) {
+        return owners.find(id).flatMap(Ownership::owner);
     }
 
     Records<Business.Id, Business> rows() {
@@ -48,6 +57,7 @@ final class Businesses {
     /** Removes a business, which must exist. Called by events only. */
     void remove(Business.Id id) {
         removeProfile(id);
+        owners.removeIfPresent(id);
         rows.remove(id);
     }
 

@@ -28,8 +28,13 @@ public final class PlacesFeature implements Feature<Businesses> {
     }
 
     @Override
+    public List<String> userRoutes() {
+        return List.of("GET /v1/users/{}/businesses", "POST /v1/users/{}/disown");
+    }
+
+    @Override
     public List<RowType<?>> tables() {
-        return List.of(Business.ROWS, Profile.ROWS, FurtherCategory.ROWS);
+        return List.of(Business.ROWS, Profile.ROWS, FurtherCategory.ROWS, Ownership.ROWS);
     }
 
     @Override
@@ -39,26 +44,29 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<MessageType<Command<Businesses>>> commands() {
-        List<MessageType<Command<Businesses>>> own = MessageTypes.of(BusinessCommand.class);
+        List<MessageType<Command<Businesses>>> own =
+                MessageTypes.of(BusinessCommand.class, Ownership.SetOwner.class, Ownership.PutAsOwner.class);
         return Stream.concat(own.stream(), Stream.of(BusinessCommand.CONDITIONS.command(own)))
                 .toList();
     }
 
     @Override
     public List<MessageType<Event<Businesses>>> events() {
-        return MessageTypes.of(BusinessEvent.class);
+        return MessageTypes.of(BusinessEvent.class, Ownership.OwnerSet.class);
     }
 
     @Override
     public List<Endpoint<Businesses>> endpoints() {
-        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL)
+        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL, OwnerEndpoints.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
 
     @Override
     public AccessRules access() {
-        return AccessRules.of(name()).forUser(AccessRules.ANY_USER, 505, 507, 508, 510, 511);
+        return AccessRules.of(name())
+                .forUser(AccessRules.ANY_USER, 504, 505, 507, 508, 510, 511)
+                .forUser("user_id", 529);
     }
 
     @Override

@@ -147,6 +147,11 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     }
 
     @Override
+    public List<String> userRoutes() {
+        return List.of("GET /v1/accounts/{}", "GET /v1/accounts/{}/statement");
+    }
+
+    @Override
     public List<RowType<?>> tables() {
         return WalletState.ALL_TABLES;
     }
@@ -211,7 +216,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
 
     @Override
     public List<Endpoint<Wallets>> endpoints() {
-        return WalletEndpoints.ALL;
+        return CustomerRead.guard(WalletEndpoints.ALL, access());
     }
 
     @Override

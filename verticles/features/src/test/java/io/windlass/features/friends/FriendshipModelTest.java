@@ -3,7 +3,10 @@ package io.windlass.features.friends;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Timestamps;
+import io.windlass.features.friends.state.FriendCount;
 import io.windlass.features.friends.state.Friends;
+import io.windlass.features.friends.state.Pair;
+import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
@@ -19,10 +22,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** An application changes the friendships of users in three partitions, against a model. */
@@ -95,13 +100,118 @@ class FriendshipModelTest {
         assertEquals(Map.of("erased-locations", 1L), rows);
     }
 
+    /** The model has the users who have said yes to another, and those who block one. */
+    @Seeds(30)
+    void onlyUsersWhoHaveBothSaidYesSeeEachOther(long seed) {
+        Random random = new Random(seed);
+        Set<List<String>> yes = new HashSet<>();
+        Set<List<String>> blocks = new HashSet<>();
+        for (int step = 0; step < 300; step++) {
+            List<String> users = new ArrayList<>(USERS);
+            Collections.shuffle(users, random);
+            List<String> own = List.of(users.get(0), users.get(1));
+            List<String> back = List.of(users.get(1), users.get(0));
+            String verb = List.of("invite", "invite", "accept", "decline", "share", "block", "unblock", "unblock")
+                    .get(random.nextInt(8));
+            group.call("POST" + FRIEND + "/" + verb, "user_id", own.get(0), "friend_id", own.get(1));
+            carry();
+            if (verb.equals("block")) {
+                blocks.add(own);
+            } else if (verb.equals("unblock")) {
+                blocks.remove(own);
+            } else if (verb.equals("invite") || (verb.equals("accept") && yes.contains(back))) {
+                yes.add(own);
+            } else if (verb.equals("decline") && !yes.contains(own)) {
+                yes.remove(back);
+            }
+            if (blocks.contains(own) || blocks.contains(back)) {
+                yes.removeAll(List.of(own, back));
+            }
+            String state = List.of("none", "invited", "friends")
+                    .get((yes.contains(own) ? 1 : 0) + (yes.contains(back) ? 1 : 0));
+            for (List<String> side : List.of(own, back)) {
+                checkState(side.get(0), side.get(1), blocks.contains(side) ? "blocked" : state);
+            }
+        }
+    }
+
+    @Test
+    void aLateRequestToHideDoesNotRevealTheUserWhoHasJustLeft() {
+        group.call("PUT" + FRIEND, "user_id", "dan", "friend_id", "eve");
+        group.call("DELETE" + FRIEND, "user_id", "eve", "friend_id", "dan");
+        group.call("PUT" + FRIEND, "user_id", "dan", "friend_id", "eve", "precision", "off");
+        group.call("PUT" + FRIEND, "user_id", "eve", "friend_id", "dan", "expires_at", FieldType.NULL);
+        carry();
+
+        checkState("eve", "dan", "invited");
+    }
+
+    @Test
+    void aBlockedUserCannotEndTheBlock() {
+        group.call("POST" + FRIEND + "/block", "user_id", "ben", "friend_id", "cy");
+        group.call("DELETE" + FRIEND, "user_id", "cy", "friend_id", "ben");
+        group.call("DELETE" + USER, "user_id", "cy");
+        carry();
+
+        assertEquals("blocked", members(group.call("PUT" + FRIEND, "user_id", "cy", "friend_id", "ben")));
+    }
+
+    @Test
+    void invitationsOfStrangersDoNotUseUpAUsersFriends() {
+        for (int i = 0; i < FriendCount.MAX; i++) {
+            group.call("POST" + FRIEND + "/invite", "user_id", "s" + i, "friend_id", "ben");
+        }
+
+        assertEquals(
+                "too-many-friends",
+                members(group.call("POST" + FRIEND + "/invite", "user_id", "z", "friend_id", "ben")));
+        assertEquals("exact null", members(group.call("PUT" + FRIEND, "user_id", "ben", "friend_id", "cy")));
+    }
+
+    @Test
+    void anInvitationOfFormat3HidesBothUsersAfterTheUpgrade() {
+        for (String friend : USERS) {
+            Pair pair = Pair.of(0, "al", friend);
+            group.submit(new Verb.Intent<>(
+                    pair.toFirst(), new Share(new Befriend(pair, true, Optional.empty(), NEVER), true, false)));
+            carry();
+            group.partitions().forEach(run -> run.pass(HOUR));
+            carry();
+
+            checkState("al", friend, "invited");
+            checkState(friend, "al", "invited");
+            assertEquals(
+                    "exact null",
+                    members(group.call("POST" + FRIEND + "/accept", "user_id", friend, "friend_id", "al")));
+        }
+    }
+
+    private void checkState(String user, String friend, String state) {
+        Answer read = group.call("GET" + FRIEND, "user_id", user, "friend_id", friend);
+        assertEquals(
+                state,
+                read instanceof Answer.Accepted found
+                        ? Members.of(found.document()).get("state")
+                        : "none");
+        assertEquals(
+                !state.equals("none"),
+                JsonText.of(group.call("GET" + USER + "/friends", "user_id", user, "state", state))
+                        .contains('"' + friend + '"'));
+        UserId id = new UserId(0, user);
+        List<Boolean> isShown = new ArrayList<>();
+        group.partitions().get(id.home(3)).ask((Question<Friends>) (rows, moment) -> Lookup.done(
+                isShown::add,
+                rows.graph().find(id.key(), new UserId(0, friend).key()).isPresent()));
+        assertEquals(List.of(state.equals("friends")), isShown);
+    }
+
     private void put(String user, String friend, Random random) {
         List<Object> fields = new ArrayList<>(List.of("user_id", user, "friend_id", friend));
         Side fresh = new Side("exact", Optional.empty());
-        sides.putIfAbsent(List.of(friend, user), fresh);
+        boolean isNew = sides.putIfAbsent(List.of(friend, user), fresh) == null;
         Side side = sides.getOrDefault(List.of(user, friend), fresh);
         if (random.nextBoolean()) {
-            side = new Side(List.of("exact", "coarse", "off").get(random.nextInt(3)), side.end());
+            side = new Side(List.of("exact", "coarse", "off").get(random.nextInt(isNew ? 2 : 3)), side.end());
             fields.addAll(List.of("precision", side.precision()));
         }
         if (random.nextBoolean()) {

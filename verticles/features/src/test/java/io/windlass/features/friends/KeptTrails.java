@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The steps of all things in their order. */
+/** The steps of all things in their order, each once, as a read of the files returns them. */
 final class KeptTrails implements Trails {
     final List<Location> steps = new ArrayList<>();
 
     @Override
     public void add(Thing thing, Location step) {
-        steps.add(step);
+        if (!steps.contains(step)) {
+            steps.add(step);
+        }
     }
 
     @Override

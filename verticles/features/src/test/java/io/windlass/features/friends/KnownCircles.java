@@ -64,4 +64,9 @@ final class KnownCircles implements Circles, DeletedUser.Source {
     public void whenChanged(BiConsumer<Id128, Id128> newListener) {
         listener = newListener;
     }
+
+    @Override
+    public boolean isErased(Id128 user, long timeNanos) {
+        return deleted(user).filter(one -> timeNanos <= one.atNanos()).isPresent();
+    }
 }

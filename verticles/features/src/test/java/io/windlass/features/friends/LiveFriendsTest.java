@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.friends.state.Precision;
 import io.windlass.features.friends.state.Sighting;
+import io.windlass.kernel.answer.Answer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,7 @@ class LiveFriendsTest {
     private static final double RADIUS = 1_000;
 
     private final Town town = new Town(3, 2, LiveRules.USUAL);
+    private final List<Boolean> answers = new ArrayList<>();
     private final Phone anna = new Phone();
     private final Phone ben = new Phone();
 
@@ -132,6 +136,7 @@ class LiveFriendsTest {
         move(0, town.desks.get(0).open(0, "anna", 10_000, anna), 0, 0);
         post(town.at("ben", 100, 0));
         post(town.at("dora", 200, 0));
+        town.pass(6_000);
         Map<String, Long> before = Map.copyOf(anna.screen);
 
         failOver();
@@ -191,8 +196,59 @@ class LiveFriendsTest {
         assertEquals(List.of("snapshot", "moved ben 100", "left ben ghost"), anna.told);
     }
 
+    @Test
+    void aLocationIsAcceptedOnlyOnceALeaderHasIt() {
+        town.isLost = () -> true;
+        post(town.at("ben", 100, 0));
+        assertEquals(List.of(), answers);
+
+        town.isLost = () -> false;
+        failOver();
+
+        assertEquals(List.of(true), answers);
+        assertEquals(1, town.trails.steps.size());
+    }
+
+    @Test
+    void aRequestThatFindsNoLeaderFails() {
+        town.isLost = () -> true;
+        post(town.at("ben", 100, 0));
+        town.pass(6_000);
+
+        assertEquals(List.of(false), answers);
+    }
+
+    @Test
+    void aNewLeaderGetsTheLastSecondsThatTheOldOneTookWithIt() {
+        LiveSession annas = open(0, "anna", anna);
+        move(0, annas, 0, 0);
+        town.pass(6_000);
+        move(0, annas, 10, 0);
+        move(0, annas, 20, 0);
+        post(town.at("ben", 100, 0));
+        var recent = Set.copyOf(town.trails.steps.subList(1, 4));
+        town.trails.steps.clear();
+
+        failOver();
+
+        assertEquals(recent, Set.copyOf(town.trails.steps));
+    }
+
+    @Test
+    void aLocationFromBeforeADeletionIsNotStored() {
+        Sighting queued = town.at("ben", 100, 0);
+        town.delete("ben");
+        post(queued);
+
+        assertEquals(List.of(), town.trails.steps);
+    }
+
     private void post(Sighting sighting) {
-        town.desks.get(1).moved(0, sighting, 5);
+        var report = new LocationReport(
+                Optional.of(sighting.user()), sighting.place(), Optional.of(sighting.timeNanos()), 5);
+        town.desks
+                .get(1)
+                .report(0, List.of(report), town.nowNanos, answer -> answers.add(answer instanceof Answer.Accepted));
         town.pass(100);
     }
 

@@ -37,6 +37,7 @@ public record Grant(String system, Scope action, String prefix) {
             "metrics",
             "alerts",
             "webhooks",
+            "users",
             KEYS);
 
     /** The systems whose grants take a prefix. */

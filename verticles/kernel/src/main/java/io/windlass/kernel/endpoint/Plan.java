@@ -40,6 +40,7 @@ public non-sealed interface Plan<S> extends Verb.Asking<S> {
     Answer OK = Answer.done();
 
     /** The steps in a group of {@code partitions}. Partitions are indexed from 0. */
+    @Override
     Step<S, Answer> begin(int partitions);
 
     /** Steps that end with a result of the type {@code T}, or with a refusal. */

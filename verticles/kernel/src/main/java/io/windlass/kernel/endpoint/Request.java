@@ -45,4 +45,9 @@ public interface Request {
     default boolean writes(int format) {
         return true;
     }
+
+    /** The routes of the other systems. */
+    default UserRoutes routes() {
+        return UserRoutes.NONE;
+    }
 }

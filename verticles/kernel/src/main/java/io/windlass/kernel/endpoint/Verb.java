@@ -185,6 +185,9 @@ public sealed interface Verb<S> {
 
     /** A request to read committed rows. */
     sealed interface Asking<S> permits Inquiry, Plan {
+        /** Its steps in a group of {@code partitions}. */
+        Plan.Step<S, Answer> begin(int partitions);
+
         /** Selects the same rows from new events, if the answer is a page that a stream can continue. */
         default Optional<EventFilter<S>> filter() {
             return Optional.empty();
@@ -192,7 +195,12 @@ public sealed interface Verb<S> {
     }
 
     /** A question and where it goes. */
-    record Inquiry<S>(Route route, Question<S> question) implements Routed<S>, Asking<S> {}
+    record Inquiry<S>(Route route, Question<S> question) implements Routed<S>, Asking<S> {
+        @Override
+        public Plan.Step<S, Answer> begin(int partitions) {
+            return Plan.ask(route, question);
+        }
+    }
 
     /**
      * A client's subscription to updates.

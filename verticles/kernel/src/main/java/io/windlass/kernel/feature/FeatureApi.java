@@ -30,6 +30,14 @@ public interface FeatureApi<S> {
         return AccessRules.of(name());
     }
 
+    /**
+     * Its part of an end user's data, as {@code UserRoutes} writes routes: each GET is a part of the export, and the
+     * others erase.
+     */
+    default List<String> userRoutes() {
+        return List.of();
+    }
+
     /** The names of the events that it sends to webhooks, which clients cannot announce. */
     default List<String> webhookEvents() {
         return List.of();

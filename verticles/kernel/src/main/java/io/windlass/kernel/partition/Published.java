@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.UserRoutes;
 
 /**
  * The shared tables that the partitions of a node have published for readers of requests. Any
@@ -19,5 +20,10 @@ public interface Published extends SharedTable.Source {
     /** Whether the cluster writes {@code format} or a newer one. */
     default boolean writes(int format) {
         return true;
+    }
+
+    /** The routes of the other systems. */
+    default UserRoutes routes() {
+        return UserRoutes.NONE;
     }
 }

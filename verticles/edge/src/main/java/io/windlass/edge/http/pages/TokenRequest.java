@@ -68,8 +68,8 @@ final class TokenRequest {
         }
         long end = Math.min(Instant.now().getEpochSecond() + seconds.value(), key.expiresAtMillis() / 1_000);
         return scopes(request, key, user.isPresent())
-                .then(scopes ->
-                        Read.good(new PageToken(key.keyId(), end, scopes, new AllowedPaths(List.copyOf(paths)), user)));
+                .then(scopes -> Read.good(
+                        new PageToken(key.keyId(), end, scopes, new AllowedPaths(List.copyOf(paths)), user, 0)));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -35,6 +36,7 @@ public final class NodeService implements Service, RunService {
     private final Relays relays;
 
     private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
+    private volatile UserRoutes routes = UserRoutes.NONE;
     private volatile boolean open;
 
     /** Creates the service, which refuses requests until {@link #open}. */
@@ -92,6 +94,16 @@ public final class NodeService implements Service, RunService {
         forwarding = Forwarding.between(peers, features, callers);
         relays.join(new Relay(vertx, this, forwarding, budget.memory(), partitions));
         peers.serve(new ForwardDesk(forwarding, groups, partitions, relays.relay()));
+    }
+
+    /** Call before {@link #open}. */
+    public void offer(UserRoutes ofSystems) {
+        routes = ofSystems;
+    }
+
+    @Override
+    public UserRoutes routes() {
+        return routes;
     }
 
     @Override

@@ -20,5 +20,8 @@ public record DeletedUser(Id128 key, UserId id, long atNanos, long sequence) {
         List<DeletedUser> deletedAfter(long sequence, int countMax);
 
         Optional<DeletedUser> deleted(Id128 user);
+
+        /** Whether the user's history has been erased up to this time. */
+        boolean isErased(Id128 user, long timeNanos);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Indexes the committed friendships by user, and tracks pending copies and expiries. Used on the
@@ -28,6 +29,9 @@ public final class FriendGraph implements Circles, RowFollower {
 
     /** The edges by user, then by friend. */
     private final Map<Id128, Map<Id128, Shown>> shown = new HashMap<>();
+
+    /** The keys of the invitations and blocks that each user knows of. They have no edges. */
+    private final Map<Id128, Set<Key>> edgeless = new HashMap<>();
 
     /** The expiries of the users who stop sharing before their friend, by user and friend. */
     private final Map<Key, Long> ownEnds = new HashMap<>();
@@ -62,10 +66,13 @@ public final class FriendGraph implements Circles, RowFollower {
         if (friendship.wakeNanos() != Long.MAX_VALUE) {
             ends.add(new End(friendship.wakeNanos(), friendship.key()));
         }
-        if (friendship.state().isFriendship()) {
+        if (friendship.standing() == Link.FRIENDS) {
             put(friendship.first(), friendship.second(), friendship.firstShown(), friendship);
             put(friendship.second(), friendship.first(), friendship.secondShown(), friendship);
         }
+        knowers(friendship)
+                .forEach(user -> edgeless.computeIfAbsent(user, any -> new LinkedHashSet<>())
+                        .add(friendship.key()));
         if (before.filter(friendship::isSeenLike).isEmpty()) {
             tell(friendship);
         }
@@ -89,7 +96,29 @@ public final class FriendGraph implements Circles, RowFollower {
         ends.remove(new End(friendship.wakeNanos(), friendship.key()));
         remove(friendship.first(), friendship.second());
         remove(friendship.second(), friendship.first());
+        for (Id128 user : knowers(friendship)) {
+            edgeless.get(user).remove(friendship.key());
+            edgeless.remove(user, Set.of());
+        }
         return friendship;
+    }
+
+    /** The users who know of a row that is an invitation or a block. */
+    private static List<Id128> knowers(Friendship row) {
+        return row.link() == Link.FRIENDS
+                ? List.of()
+                : Stream.of(true, false)
+                        .filter(row.link()::isKnownTo)
+                        .map(isFirst -> isFirst ? row.first() : row.second())
+                        .toList();
+    }
+
+    /** The keys under which the rows that a user knows of can be; an edge does not tell who is first. */
+    Stream<Key> keysOf(Id128 user) {
+        return Stream.concat(
+                edgeless.getOrDefault(user, Set.of()).stream(),
+                shownTo(user).stream()
+                        .flatMap(edge -> Stream.of(Key.of(user, edge.friend()), Key.of(edge.friend(), user))));
     }
 
     @Override

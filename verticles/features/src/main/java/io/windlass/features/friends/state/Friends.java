@@ -14,6 +14,7 @@ import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The users of one partition and their friendships. */
 public final class Friends implements DeletedUser.Source {
@@ -32,6 +33,7 @@ public final class Friends implements DeletedUser.Source {
     private final Records<Id128, FriendCount> counts;
     private final Records<Id128, Erasure> erasures;
     private final Records<Pair, Invitation> invitations;
+    public final SortedRecords<Invitation> oldInvitations;
     private final Records<Expiries.Users, Expiries> expiries;
     private final SortedRecords<Expiries> expiriesByTime;
     private final Records<Id128, DeletedUser> deleted;
@@ -48,6 +50,7 @@ public final class Friends implements DeletedUser.Source {
         counts = FriendCount.ROWS.in(source);
         erasures = Erasure.ROWS.in(source);
         invitations = Invitation.ROWS.in(source);
+        oldInvitations = invitations.sortedBy(any -> 0);
         texts = source.bytes();
         expiries = Expiries.ROWS.in(source);
         expiriesByTime = expiries.sortedBy(Expiries::wakeNanos);
@@ -66,11 +69,39 @@ public final class Friends implements DeletedUser.Source {
         return friendships.find(pair.key());
     }
 
-    /** Whether {@code user} has the maximum number of friends. */
-    public boolean isFull(Id128 user) {
-        return counts.find(user)
-                .filter(known -> known.count() >= FriendCount.MAX)
-                .isPresent();
+    /** The relation of two users. */
+    public Link link(Pair pair) {
+        return invitations
+                .find(pair)
+                .map(one -> Link.invitationBy(!one.isToFirst()))
+                .orElseGet(() -> storedLink(pair));
+    }
+
+    /** The same, but an {@link Invitation} counts as a friendship. */
+    public Link storedLink(Pair pair) {
+        return friendship(pair).map(Friendship::standing).orElse(Link.NONE);
+    }
+
+    /** Whether the link {@code next} would exceed a count of one of the users. */
+    public boolean isFull(Pair pair, Link next) {
+        List<Id128> taken = counters(pair, storedLink(pair));
+        return counters(pair, next).stream()
+                .filter(key -> !taken.contains(key))
+                .flatMap(key -> counts.find(key).stream())
+                .anyMatch(known -> known.count() >= FriendCount.MAX);
+    }
+
+    private static List<Id128> counters(Pair pair, Link link) {
+        return Stream.of(true, false)
+                .flatMap(isFirst -> link.counter(pair, isFirst).stream())
+                .toList();
+    }
+
+    /** The committed friendships, invitations and blocks that a user knows of. */
+    public Stream<Pair> pairsOf(UserId user) {
+        return graph.keysOf(user.key())
+                .flatMap(key -> friendships.find(key).stream())
+                .map(this::pair);
     }
 
     /** The committed friendships by user. */
@@ -121,6 +152,14 @@ public final class Friends implements DeletedUser.Source {
         return deletedInOrder.between(sequence + 1, Long.MAX_VALUE, countMax);
     }
 
+    @Override
+    public boolean isErased(Id128 user, long timeNanos) {
+        return erasures.count() > 0
+                && erasures.find(user)
+                        .filter(one -> timeNanos <= one.untilNanos())
+                        .isPresent();
+    }
+
     public void forgetDeleted(Id128 user) {
         deleted.remove(user);
     }
@@ -156,10 +195,10 @@ public final class Friends implements DeletedUser.Source {
 
     /** Inserts or replaces a friendship; the user ids are stored on the first insert. */
     public void put(Friendship friendship, Pair pair) {
-        boolean isNow = friendship.state().isFriendship();
-        if (isNow != friendship(pair).filter(one -> one.state().isFriendship()).isPresent()) {
-            count(friendship.first(), isNow ? 1 : -1);
-            count(friendship.second(), isNow ? 1 : -1);
+        Link before = storedLink(pair);
+        if (before != friendship.standing()) {
+            counters(pair, before).forEach(key -> count(key, -1));
+            counters(pair, friendship.standing()).forEach(key -> count(key, 1));
         }
         friendships.put(friendship.pair() == 0 ? friendship.withPair(texts.add(pair.toBytes())) : friendship);
     }
@@ -201,17 +240,6 @@ public final class Friends implements DeletedUser.Source {
                 .map(this::pair)
                 .map(pair ->
                         new UserId(pair.tenant(), pair.firstKey().equals(shown.user()) ? pair.first() : pair.second()));
-    }
-
-    /** Returns the id of the friend of an edge of the {@link #graph}. */
-    public String friendId(Shown shown) {
-        return friendships
-                .find(Key.of(shown.user(), shown.friend()))
-                .map(row -> pair(row).second())
-                .or(() -> friendships
-                        .find(Key.of(shown.friend(), shown.user()))
-                        .map(row -> pair(row).first()))
-                .orElseThrow();
     }
 
     /** The ids of two friends. */

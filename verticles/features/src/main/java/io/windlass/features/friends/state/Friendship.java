@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * <pre>
  *   word  0-1   hash of tenant and id of the first
  *         2-3   hash of tenant and id of the second
- *         4     bits 0-7 precision of the first, 8-15 of the second, 16-23 {@link State}
+ *         4     bits 0-7 precision of the first, 8-15 of the second, 16-23 {@link State}, 24-31 {@link Link}
  *         5     when it ends, in nanoseconds since 1970; {@link Long#MAX_VALUE} for never
  *         6     when it was decided, in nanoseconds since 1970: a newer copy replaces an older one
  *         7     both ids, see {@link Pair}, in the byte store
@@ -37,12 +37,14 @@ public record Friendship(
         State state,
         long endNanos,
         long decidedNanos,
-        long pair) {
+        long pair,
+        Link link) {
     /** All friendships of a partition's users. */
     public static final RowType<Friendship> ROWS = new Layout();
 
     private static final StoredCodes<Precision> PRECISIONS = StoredCodes.of(Precision.class);
     private static final StoredCodes<State> STATES = StoredCodes.of(State.class);
+    private static final StoredCodes<Link> LINKS = StoredCodes.of(Link.class);
 
     /** The lifetime of a tombstone, which must outlast any copy in flight. */
     public static final long KEPT_NANOS = Duration.ofMinutes(1).toNanos();
@@ -73,7 +75,7 @@ public record Friendship(
             return code;
         }
 
-        /** Whether the friendship is active. */
+        /** Whether the row is no tombstone. */
         public boolean isFriendship() {
             return this != END_TO_TELL && this != ENDED;
         }
@@ -107,12 +109,15 @@ public record Friendship(
 
     /** Whether {@code other} is the same friendship and differs only in bookkeeping. */
     public boolean isSeenLike(Friendship other) {
-        return key().equals(other.key()) && isLike(other) && state.isFriendship() == other.state.isFriendship();
+        return key().equals(other.key())
+                && isLike(other)
+                && link == other.link
+                && state.isFriendship() == other.state.isFriendship();
     }
 
     /** Returns a copy that ended at {@code nowNanos}. */
     public Friendship ended(State newState, long nowNanos) {
-        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair);
+        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair, Link.FRIENDS);
     }
 
     /** Returns a copy, decided at {@code nowNanos}, in which one user is hidden. */
@@ -125,17 +130,27 @@ public record Friendship(
                 State.TO_TELL,
                 endNanos,
                 nowNanos,
-                pair);
+                pair,
+                link);
     }
 
     /** Returns a copy with {@code reference} pointing to the stored ids. */
     public Friendship withPair(long reference) {
-        return new Friendship(first, second, firstShown, secondShown, state, endNanos, decidedNanos, reference);
+        return new Friendship(first, second, firstShown, secondShown, state, endNanos, decidedNanos, reference, link);
     }
 
     /** Returns a copy in {@code newState}. */
     public Friendship with(State newState) {
-        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, decidedNanos, pair);
+        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, decidedNanos, pair, link);
+    }
+
+    /** The link, which is {@link Link#NONE} in a tombstone. */
+    public Link standing() {
+        return state.isFriendship() ? link : Link.NONE;
+    }
+
+    public Precision shown(boolean isFirst) {
+        return isFirst ? firstShown : secondShown;
     }
 
     private static final class Layout implements RowType<Friendship> {
@@ -169,7 +184,10 @@ public record Friendship(
             words[at + 1] = row.first.low();
             words[at + 2] = row.second.high();
             words[at + 3] = row.second.low();
-            words[at + 4] = row.firstShown.code() | row.secondShown.code() << 8 | row.state.code() << 16;
+            words[at + 4] = row.firstShown.code()
+                    | row.secondShown.code() << 8
+                    | row.state.code() << 16
+                    | row.link.code() << 24;
             words[at + 5] = row.endNanos;
             words[at + 6] = row.decidedNanos;
             words[at + 7] = row.pair;
@@ -186,7 +204,8 @@ public record Friendship(
                     STATES.get(codes >> 16 & BYTE),
                     words[at + 5],
                     words[at + 6],
-                    words[at + 7]);
+                    words[at + 7],
+                    LINKS.get(codes >> 24 & BYTE));
         }
     }
 }

@@ -3,8 +3,7 @@ package io.windlass.features.friends.state;
 import io.windlass.kernel.record.RecordTable;
 
 /**
- * Marks a friendship that one user has begun, and to which the other has not answered yet. Until
- * then the other is hidden.
+ * An unanswered invitation of format 3, which hides only the invited user. Format 4 turns it into a {@link Link}.
  *
  * @param isToFirst whether the first user of {@code pair} is the one who has not answered
  */

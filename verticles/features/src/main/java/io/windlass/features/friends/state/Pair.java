@@ -22,6 +22,11 @@ public record Pair(@Tenant int tenant, String first, String second) {
         return one.compareTo(other) < 0 ? new Pair(tenant, one, other) : new Pair(tenant, other, one);
     }
 
+    /** The user who is not {@code user}. */
+    public String other(String user) {
+        return first.equals(user) ? second : first;
+    }
+
     public Id128 firstKey() {
         return Hashes.ofTenantText(tenant, first);
     }

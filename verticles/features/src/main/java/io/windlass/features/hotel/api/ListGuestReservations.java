@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.GuestIndex;
 import io.windlass.features.hotel.state.Hotels;
@@ -12,6 +13,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -111,7 +113,7 @@ final class ListGuestReservations implements Plan<Hotels> {
     }
 
     /** An end user lists its own reservations, or those that its account has paid. */
-    static Read<ListGuestReservations> of(Asked asked, Request request) {
+    static Read<Plan<Hotels>> of(Asked asked, Request request) {
         if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
             return Senders.user(request, asked.user)
                     .then(user -> Read.good(new ListGuestReservations(new Asked(
@@ -123,9 +125,33 @@ final class ListGuestReservations implements Plan<Hotels> {
                             Optional.of(user).filter(any -> !user.isEmpty())))));
         }
         Optional<String> user = request.principal().user();
-        return user.isPresent() && !user.equals(asked.accountId)
-                ? Senders.forbidden(asked.email.isPresent() ? "email" : "account_id")
-                : Read.good(new ListGuestReservations(asked));
+        ListGuestReservations list = new ListGuestReservations(asked);
+        if (user.isEmpty()) {
+            return Read.good(list);
+        }
+        // The wallet knows whether the account of that name is the user's.
+        return user.equals(asked.accountId)
+                ? Read.good(partitions -> request.routes()
+                        .<Hotels>find(asked.tenant, "GET /v1/accounts/{}", user.get(), Optional.empty())
+                        .then(own -> own.isPresent() ? list.begin(partitions) : Plan.done(list.page(List.of()))))
+                : Senders.forbidden(asked.email.isPresent() ? "email" : "account_id");
+    }
+
+    /** Erases the guest of each reservation of a user, which takes it off the user's list. */
+    static Plan<Hotels> erasure(EndUser user) {
+        var list = new ListGuestReservations(new Asked(
+                user.tenant(), Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.of(user.userId())));
+        return partitions -> Plan.each(
+                        IntStream.range(0, partitions).mapToObj(Route::at).toList(), list::erase)
+                .map(any -> OK);
+    }
+
+    private Step<Hotels, Answer> erase(Route route) {
+        return search(route)
+                .then(found -> found.isEmpty()
+                        ? Plan.done(OK)
+                        : Plan.each(found, one -> Plan.submit(route, new BillCommand.EraseGuest(one.booking.id())))
+                                .then(() -> erase(route)));
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.rule.CommandId;
@@ -66,7 +67,14 @@ public final class ReservationEndpoints {
                 ReservationWatcher.endpoint(PATH + "/live"),
                 Cancellations.ENDPOINT,
                 ListStuckRefunds.ENDPOINT,
-                list());
+                list(),
+                EndUser.erasure(
+                        RecordEndpoint.post(
+                                641,
+                                EndUser.PATH + "/erase-guest",
+                                Endpoint.Scope.OPERATE,
+                                "Erases the guest in all reservations of a user"),
+                        (user, request) -> ListGuestReservations.erasure(user)));
     }
 
     private ReservationEndpoints() {}

@@ -112,7 +112,7 @@ public final class LeaderboardEndpoints {
 
     /** These endpoints and all others of leaderboards. */
     public static List<Endpoint<Leaderboards>> all() {
-        return Stream.of(ALL, RankEndpoints.ALL, RevocationEndpoints.ALL, BoardEndpoints.ALL)
+        return Stream.of(ALL, RankEndpoints.ALL, RevocationEndpoints.ALL, BoardEndpoints.ALL, UserScores.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -133,7 +133,7 @@ public final class Leaderboards {
         return keys;
     }
 
-    Profiles profiles() {
+    public Profiles profiles() {
         return profiles;
     }
 

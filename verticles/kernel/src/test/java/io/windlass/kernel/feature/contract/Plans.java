@@ -43,6 +43,9 @@ public final class Plans {
         if (pending.action() instanceof Plan.Pause<S> pause) {
             return Plan.done(pause.otherwise());
         }
+        if (pending.action() instanceof Plan.Call<S> call) {
+            call.work().accept(() -> {});
+        }
         Answer answer = intent(step).map(submit).orElse(Plan.OK);
         if (pending.action() instanceof Plan.Ask<S> asked) {
             for (Verb.Inquiry<S> one : asked.inquiries()) {

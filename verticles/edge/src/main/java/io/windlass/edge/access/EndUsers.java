@@ -1,0 +1,79 @@
+package io.windlass.edge.access;
+
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.UserTable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Applies the records of end users to their tokens and JWTs. Any thread. */
+final class EndUsers {
+    /** Beyond this many, all buckets begin anew. */
+    private static final int BUCKETS_MAX = 20_000;
+
+    private final KeyLog log;
+    private final Supplier<Quota> usual;
+    private final Map<Bucket, Quota> buckets = new ConcurrentHashMap<>();
+
+    private record Bucket(Id128 user, int rate) {}
+
+    EndUsers(KeyLog log, Supplier<Quota> usual) {
+        this.log = log;
+        this.usual = usual;
+    }
+
+    /** One user. It reads the record at each use, so open connections follow a change. */
+    final class Person implements Quota {
+        private final Id128 key;
+        private final Id128 everyone;
+
+        Person(int tenant, String name) {
+            key = Hashes.ofTenantText(tenant, name);
+            everyone = Hashes.ofTenantText(tenant, UserTable.EVERYONE);
+        }
+
+        long validSinceMillis() {
+            return log.users()
+                    .map(all -> Math.max(all.validSinceMillis(key), all.validSinceMillis(everyone)))
+                    .orElse(0L);
+        }
+
+        /** A node that has not read its log yet may lack the sign-out. */
+        boolean isSignedIn(LongSupplier issuedAtMillis) {
+            if (log.ring().isEmpty()) {
+                return false;
+            }
+            long since = validSinceMillis();
+            return since == 0 || issuedAtMillis.getAsLong() >= since;
+        }
+
+        @Override
+        public long take() {
+            return bucket().take();
+        }
+
+        @Override
+        public void owe(int count) {
+            bucket().owe(count);
+        }
+
+        private Quota bucket() {
+            if (buckets.size() > BUCKETS_MAX) {
+                buckets.clear();
+            }
+            int rate = log.users()
+                    .flatMap(all -> all.find(key))
+                    .map(UserTable.User::rate)
+                    .orElse(0);
+            return buckets.computeIfAbsent(
+                    new Bucket(key, rate),
+                    any -> rate == 0 ? usual.get() : new TokenBucket(rate, rate, System::nanoTime));
+        }
+    }
+
+    Person of(int tenant, String name) {
+        return new Person(tenant, name);
+    }
+}

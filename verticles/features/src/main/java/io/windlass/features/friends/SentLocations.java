@@ -1,0 +1,99 @@
+package io.windlass.features.friends;
+
+import io.windlass.base.geo.Coordinates;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The locations that a desk has recently sent to one partition, which it sends again to a new leader.
+ *
+ * <p>Signals arrive in order, so the answer to a probe is the receipt for everything before it. A probe is a numbered
+ * subscription of the client 0. Used on the desk's event loop.
+ */
+final class SentLocations {
+    /** A leader that still answers this long after a location has not been replaced unawares. */
+    private static final long KEPT_NANOS = 5_000_000_000L;
+
+    private static final long PROBE_NANOS = 250_000_000;
+    private static final SubscribedArea NOWHERE = new SubscribedArea(new Coordinates(0, 0), 0);
+
+    private final Supplier<Sink> out;
+    private final int countMax;
+    private final Queue<Sent> sent = new ArrayDeque<>();
+    private final Queue<Waiter> waiters = new ArrayDeque<>();
+    private int nextProbe = 1;
+
+    /** The time of the first turn, or of the last change of leader. */
+    private long keptFromNanos;
+
+    private long probedNanos;
+    private long nowNanos;
+
+    /** The receipt of {@code probe} covers the location. */
+    private record Sent(Runnable resend, int probe, long atNanos) {}
+
+    private record Waiter(Consumer<Boolean> onEnd, int probe, long endNanos) {}
+
+    SentLocations(Supplier<Sink> out, int countMax) {
+        this.out = out;
+        this.countMax = countMax;
+    }
+
+    /** Keeps a location. Beyond the limit the oldest one goes, and a request that waits for it fails. */
+    void add(Runnable resend) {
+        sent.add(new Sent(resend, nextProbe, nowNanos));
+        if (sent.size() > countMax) {
+            int lost = sent.remove().probe;
+            end(waiter -> waiter.probe - lost <= 0, false);
+        }
+    }
+
+    /** Tells whether the leader has received all locations so far by {@code endNanos}. */
+    void await(long endNanos, Consumer<Boolean> onEnd) {
+        waiters.add(new Waiter(onEnd, nextProbe, endNanos));
+        probe();
+    }
+
+    void received(int probe) {
+        end(waiter -> waiter.probe - probe <= 0, true);
+        while (!sent.isEmpty()
+                && sent.element().probe - probe <= 0
+                && Math.max(keptFromNanos, sent.element().atNanos) + KEPT_NANOS <= nowNanos) {
+            sent.remove();
+        }
+    }
+
+    /** Sends all again. The history returns a location once, however often it arrives. */
+    void resend() {
+        sent.forEach(one -> one.resend.run());
+        keptFromNanos = nowNanos;
+        probe();
+    }
+
+    void turn(long timeNanos) {
+        keptFromNanos = nowNanos == 0 ? timeNanos : keptFromNanos;
+        nowNanos = timeNanos;
+        end(waiter -> waiter.endNanos <= nowNanos, false);
+        if (!sent.isEmpty() && nowNanos - probedNanos >= PROBE_NANOS) {
+            probe();
+        }
+    }
+
+    private void end(Predicate<Waiter> isOver, boolean isReceived) {
+        while (!waiters.isEmpty() && isOver.test(waiters.element())) {
+            waiters.remove().onEnd.accept(isReceived);
+        }
+    }
+
+    /** The numbers are odd, since the round 0 has no area. */
+    private void probe() {
+        NOWHERE.write(out.get().u8(Signal.JOIN).u32(0).u128(new Id128(0, 0)).u32(nextProbe));
+        nextProbe += 2;
+        probedNanos = nowNanos;
+    }
+}

@@ -1,0 +1,132 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.PlayerCommand;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.EndUser;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and erases a user's scores in all seasons of all leaderboards. */
+final class UserScores {
+    private static final String PATH = EndUser.PATH + "/scores";
+
+    /** A partition reads about this many seasons in one turn. */
+    private static final int SEASONS_AT_ONCE = 2_000;
+
+    private static final Result SCORE = Result.of(
+            Result.Member.of(LeaderboardFields.ID),
+            Result.Member.of("season", Shapes.whole(1, 1)),
+            Result.Member.of("entry", Shapes.members("{\"user\":\"u1\",\"score\":120,\"subscore\":0}"))
+                    .described("The score, with its name and metadata."));
+
+    static final List<Endpoint<Leaderboards>> ALL = List.of(
+            RecordEndpoint.get(241, PATH, Endpoint.Scope.READ, "Lists a user's scores in all leaderboards and seasons")
+                    .serves(
+                            EndUser.class,
+                            form -> new Verb.Ask<>(
+                                    Result.of(Result.Member.of("scores", Shapes.list(SCORE))
+                                            .described("The scores.")),
+                                    request -> Read.good(list(form.read(request))))),
+            EndUser.erasure(
+                    RecordEndpoint.delete(
+                            245, PATH, Endpoint.Scope.OPERATE, "Removes a user from all leaderboards and seasons"),
+                    (user, request) -> erase(user)),
+            FriendRanks.ENDPOINT);
+
+    private UserScores() {}
+
+    private record SeasonScore(
+            int partition, Player player, long season, boolean isSpread, Points points, Profile profile)
+            implements Document {
+        @Override
+        public void write(DocumentWriter out) {
+            out.text("id", player.leaderboard());
+            out.number("season", season);
+            out.object("entry", entry -> {
+                LeaderboardDocuments.points(entry, player.user(), points);
+                profile.write(entry);
+            });
+        }
+    }
+
+    /** {@code next} is the number of the leaderboard to go on with; 0 at the end. */
+    private record FoundScores(List<SeasonScore> scores, long next) {}
+
+    private record FindScores(EndUser user, int partition, long first) implements RowLookup<Leaderboards, FoundScores> {
+        @Override
+        public FoundScores read(Leaderboards state, Moment now) {
+            List<SeasonScore> found = new ArrayList<>();
+            long next = first;
+            for (int work = 0; next <= state.count() && work < SEASONS_AT_ONCE; work++) {
+                Leaderboard board = state.leaderboard(next++);
+                if (board.tenant() == user.tenant() && !board.isDeleted()) {
+                    Player player = Player.of(user.tenant(), state.idOf(board), user.userId());
+                    for (Season season : state.seasons(board, Integer.MAX_VALUE)) {
+                        work++;
+                        Leaderboard then = board.in(season.number(), Leaderboard.NEVER);
+                        state.score(then, player)
+                                .ifPresent(row -> found.add(new SeasonScore(
+                                        partition,
+                                        player,
+                                        season.ordinal(),
+                                        board.rules().isSpread(),
+                                        row.points(),
+                                        state.profiles().of(then, row.member()))));
+                    }
+                }
+            }
+            return new FoundScores(found, next <= state.count() ? next : 0);
+        }
+    }
+
+    private static Plan<Leaderboards> list(EndUser user) {
+        return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
+                .map(all -> Answer.done(out -> out.list("scores", all)));
+    }
+
+    private static Plan<Leaderboards> erase(EndUser user) {
+        return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
+                .then(all -> Plan.each(
+                        all,
+                        one -> Plan.submit(
+                                Route.at(one.partition),
+                                new PlayerCommand.RemovePlayer(one.player, Optional.of(one.season), one.isSpread))))
+                .map(any -> Plan.OK);
+    }
+
+    private static Plan.Step<Leaderboards, List<SeasonScore>> find(
+            FindScores from, int partitions, List<SeasonScore> all) {
+        return from.partition == partitions
+                ? Plan.done(all)
+                : Plan.read(Route.at(from.partition), from).then(found -> {
+                    all.addAll(found.scores);
+                    return find(
+                            found.next == 0
+                                    ? new FindScores(from.user, from.partition + 1, 1)
+                                    : new FindScores(from.user, from.partition, found.next),
+                            partitions,
+                            all);
+                });
+    }
+}

@@ -1,0 +1,173 @@
+package io.windlass.features.users;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.endpoint.UserTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.EndUser;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.rule.Moment;
+import java.util.List;
+import java.util.Optional;
+
+/** The endpoints of a user's record, export and erasure. */
+final class UserEndpoints {
+    private static final Route HOME = Route.lowest(Principal.OWNER);
+    private static final Result ACCESS = RecordEndpoint.result(UserCommand.UserAccess.class);
+    private static final Result PART = Result.of(
+            Result.Member.of("source", Shapes.text("GET /v1/users/u1/friends"))
+                    .described("The route that has given the data."),
+            Result.Member.of("data", Shapes.members("{}")).described("A page of that route."),
+            Result.Member.of("next_part", Shapes.text("1.")).orNull().described("The next part; null after the last."));
+
+    static final List<Endpoint<Users>> ALL = List.of(
+            RecordEndpoint.get(
+                            1_301,
+                            EndUser.PATH + "/access",
+                            Endpoint.Scope.READ,
+                            "Reads a user's last sign-out and rate")
+                    .<Users, EndUser>reads(
+                            EndUser.class,
+                            UserCommand.UserAccess.class,
+                            (user, request) -> partitions ->
+                                    request.writes(UserRoutes.FORMAT) ? show(user) : Plan.refuse(UserRoutes.TOO_NEW)),
+            RecordEndpoint.post(
+                            1_305,
+                            EndUser.PATH + "/sign-out",
+                            Endpoint.Scope.WRITE,
+                            "Ends all tokens and JWTs of a user")
+                    .runs(
+                            EndUser.class,
+                            ACCESS,
+                            Answer.Success.DONE,
+                            (user, request) -> Read.good(change(user, new UserCommand.SignOut(key(user))))),
+            RecordEndpoint.post(1_309, EndUser.PATH + "/rate", Endpoint.Scope.OPERATE, "Sets a user's rate limit")
+                    .runs(
+                            NewRate.class,
+                            ACCESS,
+                            Answer.Success.DONE,
+                            (wish, request) -> Read.good(
+                                    change(wish.user, new UserCommand.SetUserRate(key(wish.user), wish.rate)))),
+            RecordEndpoint.get(
+                            1_313,
+                            EndUser.PATH + "/export",
+                            Endpoint.Scope.READ,
+                            "Exports a user's data of all systems")
+                    .serves(
+                            Export.class,
+                            form -> new Verb.Ask<>(
+                                    PART,
+                                    request -> Read.good(form.read(request).plan(request)))),
+            EndUser.erasure(
+                    RecordEndpoint.post(
+                            1_317, EndUser.PATH + "/erase", Endpoint.Scope.OPERATE, "Erases a user in all systems"),
+                    UserEndpoints::erase));
+
+    private UserEndpoints() {}
+
+    record NewRate(
+            EndUser user,
+
+            @Property(value = "Requests a second; 0 for http.rate.", example = "20", max = 1_000_000)
+            int rate) {}
+
+    /** A part is the index of a route, a dot, and the cursor of that route. */
+    record Export(
+            EndUser user,
+
+            @Property(
+                    value = "The next_part of the previous answer.",
+                    example = "1.",
+                    max = 2_048,
+                    pattern = "^[0-9]{1,2}[.].*$")
+            Optional<String> part) {
+        Plan<Users> plan(Request request) {
+            String[] words = part.orElse("0.").split("[.]", 2);
+            return partitions -> request.writes(UserRoutes.FORMAT)
+                    ? read(
+                            request.routes(),
+                            Integer.parseInt(words[0]),
+                            Optional.of(words[1]).filter(text -> !text.isEmpty()))
+                    : Plan.refuse(UserRoutes.TOO_NEW);
+        }
+
+        private Plan.Step<Users, Answer> read(UserRoutes routes, int index, Optional<String> cursor) {
+            List<String> reads =
+                    routes.all().stream().filter(UserEndpoints::isRead).toList();
+            if (index >= reads.size()) {
+                return Plan.done(answer("", out -> {}, Optional.empty()));
+            }
+            Optional<String> following = Optional.of((index + 1) + ".").filter(any -> index + 1 < reads.size());
+            return routes.<Users>find(user.tenant(), reads.get(index), user.userId(), cursor)
+                    .then(page -> page.isEmpty()
+                            ? read(routes, index + 1, Optional.empty())
+                            : Plan.done(answer(
+                                    reads.get(index),
+                                    page.get().document(),
+                                    page.get()
+                                            .next()
+                                            .map(next -> index + "." + next)
+                                            .or(() -> following))));
+        }
+
+        private Answer answer(String route, Document data, Optional<String> next) {
+            return Answer.done(out -> {
+                out.text("source", route.replace("{}", user.userId()));
+                out.object("data", data);
+                next.ifPresentOrElse(text -> out.text("next_part", text), () -> out.absent("next_part"));
+            });
+        }
+    }
+
+    private record FindRecord(Users.UserKey user) implements RowLookup<Users, UserTable.User> {
+        @Override
+        public UserTable.User read(Users committed, Moment now) {
+            return committed.get(user);
+        }
+    }
+
+    private static boolean isRead(String route) {
+        return route.startsWith("GET ");
+    }
+
+    private static Users.UserKey key(EndUser user) {
+        return Users.UserKey.of(user.tenant(), user.userId());
+    }
+
+    private static Plan.Step<Users, Answer> show(EndUser user) {
+        return Plan.read(HOME, new FindRecord(key(user))).map(UserCommand.UserAccess::of);
+    }
+
+    /** The read makes the change known to this node's ports before the answer. */
+    private static Plan<Users> change(EndUser user, UserCommand command) {
+        return partitions -> Plan.submit(HOME, command).then(() -> show(user));
+    }
+
+    /** Signs out first, so that no device adds data meanwhile. A system that refuses does not stop the others. */
+    private static Plan<Users> erase(EndUser user, Request request) {
+        Principal node = Principal.unrestricted(Principal.Kind.NODE, user.tenant());
+        List<String> erasures =
+                request.routes().all().stream().filter(route -> !isRead(route)).toList();
+        return partitions -> change(user, new UserCommand.SignOut(key(user)))
+                .begin(partitions)
+                .then(() -> Plan.each(
+                        erasures,
+                        route -> request.routes()
+                                .<Users>call(node, route, user.userId())
+                                .then(body -> Plan.done(Optional.<Answer>empty()), why -> Plan.done(Optional.of(why)))))
+                .map(refusals ->
+                        refusals.stream().flatMap(Optional::stream).findFirst().orElse(Plan.OK))
+                .then(() -> Plan.submit(HOME, new UserCommand.SetUserRate(key(user), 0)));
+    }
+}

@@ -1,0 +1,88 @@
+package io.windlass.features.users;
+
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.endpoint.AccessRules;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.record.MessageTypes;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+
+/** The records of end users, and their export and erasure. */
+public final class UsersFeature implements Feature<Users> {
+    @Override
+    public String name() {
+        return "users";
+    }
+
+    @Override
+    public String group() {
+        return "money";
+    }
+
+    @Override
+    public AccessRules access() {
+        return AccessRules.of(name()).forUser("user_id", 1_301, 1_305, 1_313);
+    }
+
+    @Override
+    public List<String> userRoutes() {
+        return List.of("GET /v1/users/{}/access", UserRoutes.SIGN_OUT);
+    }
+
+    @Override
+    public List<RowType<?>> tables() {
+        return List.of(Users.ROWS, Users.COUNTS);
+    }
+
+    @Override
+    public Users state(TableSource source) {
+        return new Users(source);
+    }
+
+    @Override
+    public List<MessageType<Command<Users>>> commands() {
+        return MessageTypes.of(UserCommand.class);
+    }
+
+    @Override
+    public List<MessageType<Event<Users>>> events() {
+        return MessageTypes.of(
+                UserCommand.UserSignedOut.class, UserCommand.UserRateSet.class, UserCommand.SignOutMerged.class);
+    }
+
+    @Override
+    public List<Endpoint<Users>> endpoints() {
+        return UserEndpoints.ALL;
+    }
+
+    @Override
+    public List<? extends Rejection> rejections() {
+        return List.of(UserCommand.UserRejection.values());
+    }
+
+    @Override
+    public List<Command<Users>> due(Users committed, Deadlines deadlines) {
+        return committed.surplus().stream()
+                .<Command<Users>>map(UserCommand.MergeSignOut::new)
+                .toList();
+    }
+
+    @Override
+    public long sharedNumber(Users committed) {
+        return committed.counts().changes();
+    }
+
+    /** Only the lowest partition has records; an empty table of another one would count as behind. */
+    @Override
+    public SharedTable shared(Users committed) {
+        return sharedNumber(committed) == 0 ? Feature.super.shared(committed) : committed.table();
+    }
+}

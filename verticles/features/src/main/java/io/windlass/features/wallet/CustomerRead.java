@@ -1,0 +1,58 @@
+package io.windlass.features.wallet;
+
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.AccessRules;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.EventFilter;
+import io.windlass.kernel.query.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** A read of an end user, who finds the account of that name only if it is a customer's. */
+record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read) implements Plan<Wallets> {
+    /** Guards those of {@code endpoints} that {@code rules} open to end users. */
+    static List<Endpoint<Wallets>> guard(List<Endpoint<Wallets>> endpoints, AccessRules rules) {
+        return endpoints.stream()
+                .map(one -> rules.users().containsKey(one.number())
+                        ? one.with(one.fields(), one.id(), guard((Verb.Ask<Wallets>) one.verb()))
+                        : one)
+                .toList();
+    }
+
+    private static Verb<Wallets> guard(Verb.Ask<Wallets> ask) {
+        return new Verb.Ask<>(ask.result(), request -> {
+            Read<? extends Verb.Asking<Wallets>> plain = ask.reader().read(request);
+            Optional<String> user = request.principal().user();
+            return user.isEmpty()
+                    ? plain
+                    : plain.then(read -> Read.good(new CustomerRead(request.tenant(), user.get(), read)));
+        });
+    }
+
+    @Override
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.<Wallets>ask(
+                        Route.of(tenant, user),
+                        (committed, now) -> new Finding.Found<>(
+                                committed
+                                                .find(tenant, user)
+                                                .filter(account ->
+                                                        account.profile().kind() == AccountKind.CUSTOMER)
+                                                .isPresent()
+                                        ? OK
+                                        : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)))
+                .then(() -> read.begin(partitions));
+    }
+
+    @Override
+    public Optional<EventFilter<Wallets>> filter() {
+        return read.filter();
+    }
+}

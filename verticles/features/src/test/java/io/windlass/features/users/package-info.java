@@ -1,0 +1,2 @@
+/** Tests of the records of end users. */
+package io.windlass.features.users;
