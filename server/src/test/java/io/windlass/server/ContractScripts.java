@@ -58,6 +58,9 @@ final class ContractScripts {
         if (feature.name().equals("keys")) {
             endAKey(run);
         }
+        if (feature.name().equals("friends")) {
+            acceptAnInvitation(run);
+        }
         return run;
     }
 
@@ -174,5 +177,14 @@ final class ContractScripts {
                 "offset",
                 "0");
         run.call("POST /v1/groups/{group}/leave", "group", "g", "member", "m");
+    }
+
+    private static void acceptAnInvitation(ScriptedRun run) {
+        String path = " /v1/users/{user_id}/friends/{friend_id}";
+        for (String step : List.of("POST" + path + "/invite", "POST" + path + "/share", "PUT" + path)) {
+            run.call(step, "user_id", "a", "friend_id", "b", "expires_at", "2100-01-01T00:00:00Z");
+        }
+        run.call("GET" + path, "user_id", "b", "friend_id", "a");
+        run.call("POST" + path + "/accept", "user_id", "b", "friend_id", "a");
     }
 }

@@ -234,11 +234,12 @@ class FeatureContractTest {
     }
 
     /**
-     * {@code StripeTest}, {@code CaptureAcrossTest}, {@code PaymentContractTest} and {@code
+     * {@code StripeTest}, {@code CaptureAcrossTest}, {@code EndUserIT}, {@code PaymentContractTest} and {@code
      * OutageTest} have these answers.
      */
     private static boolean isMetElsewhere(String answer) {
         return answer.endsWith("stripes")
+                || answer.endsWith("/export next_part")
                 || answer.matches(".*/(payments|payouts|refunds|disputes|sellers|orders|psp)\\b.*")
                 || answer.contains("/holds/{hold_id}/capture")
                 || answer.endsWith("/reverse PENDING");

@@ -18,7 +18,6 @@ import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +43,7 @@ public final class Features {
         Feature<?> payment = new PaymentFeature(payments);
         Feature<?> alerts = new AlertsFeature();
         Feature<?> leaderboard = new LeaderboardFeature(sets);
-        Set<String> ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
+        var ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
                 .flatMap(feature -> feature.webhookEvents().stream())
                 .collect(Collectors.toSet());
         return List.of(

@@ -6,6 +6,7 @@ import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.IdentityProvider;
 import io.windlass.edge.node.outbound.NodeCalls;
+import io.windlass.edge.node.outbound.NodeUserRoutes;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.server.config.AccessConfig;
 import io.windlass.server.config.NodeConfig;
@@ -38,13 +39,16 @@ public final class NodeAccess {
                 new StoredAccess(out.vertx(), out.service(), keys, cluster, registry),
                 provider,
                 config.isLegacy());
+        var systems = out.features().stream()
+                .filter(one -> !one.userRoutes().isEmpty()
+                        && node.systems().serves(one.access().system()))
+                .toList();
         out.service()
-                .offer(new NodeCalls(
-                        out.features().stream()
-                                .filter(one -> !one.userRoutes().isEmpty()
-                                        && node.systems().serves(one.access().system()))
-                                .toList(),
-                        out.service()));
+                .offer(new NodeUserRoutes(
+                        new NodeCalls(systems, out.service()),
+                        systems.stream()
+                                .flatMap(one -> one.userRoutes().stream())
+                                .toList()));
         callers.refused().register(registry);
     }
 

@@ -158,7 +158,7 @@ class FriendsIT {
         List<String> all = new ArrayList<>(Collections.nCopies(1_000, one.formatted("k".repeat(256), 12)));
         http.post("/v1/locations", "{\"locations\":" + all + "}").expect(200).has("/accepted", "1000");
         // when
-        all.set(57, one.formatted("kim", -1));
+        all.set(57, one.formatted("kim", Long.MAX_VALUE));
         // then
         http.post("/v1/locations", "{\"locations\":" + all + "}")
                 .expect(400)

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -30,7 +29,7 @@ public final class TrailStore implements Trails {
     private static final Logger LOG = LoggerFactory.getLogger(TrailStore.class);
     private static final long WRITE_MILLIS = 1_000;
     private static final long EXPIRE_MILLIS = 3_600_000;
-    private static final long REFETCH_PAUSE_NANOS = 86_400_000_000_000L;
+    private static final long DAY_NANOS = 86_400_000_000_000L;
 
     /** The memory of a step in the write queue. */
     private static final int STEP_BYTES = 128;
@@ -93,7 +92,7 @@ public final class TrailStore implements Trails {
         this.meters = meters;
         this.waitingMax = room.waitingBytes() / STEP_BYTES;
         this.clock = clock;
-        this.keptNanos = TimeUnit.DAYS.toNanos(days);
+        this.keptNanos = days * DAY_NANOS;
         this.peers = peers;
         this.files = new TrailFiles(directory, days);
         this.worker = vertx.createSharedWorkerExecutor("trails", 1);
@@ -133,7 +132,7 @@ public final class TrailStore implements Trails {
         loss = clock.epochNanos() < refetchAtNanos ? Optional.empty() : files.loss();
         loss.ifPresent(lost -> {
             hasDropped = false;
-            refetchAtNanos = clock.epochNanos() + REFETCH_PAUSE_NANOS;
+            refetchAtNanos = clock.epochNanos() + DAY_NANOS;
             catchUp.refetch(lost.fromNanos(), lost.toNanos());
         });
     }

@@ -66,6 +66,17 @@ record FriendDocument(
                         .filter(any -> link != Link.FRIENDS));
     }
 
+    /** The answer to a step without terms. */
+    record FriendState(
+            @Property(example = "u1") String userId,
+            @Property(example = "u2") String friendId,
+            @Property("The state afterwards.") Relation state)
+            implements RecordDocument {}
+
+    FriendState withoutTerms() {
+        return new FriendState(userId, friendId, state);
+    }
+
     Optional<Document> ifKnown() {
         return state == Relation.NONE ? Optional.empty() : Optional.of(this);
     }

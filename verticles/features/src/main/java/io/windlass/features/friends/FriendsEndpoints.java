@@ -178,16 +178,19 @@ final class FriendsEndpoints {
                 : route.serves(
                         FindFriend.class,
                         form -> new Verb.Submit<>(
-                                RecordEndpoint.result(FriendDocument.class),
+                                RecordEndpoint.result(FriendDocument.FriendState.class),
                                 request -> form.read(request)
                                         .intent((pair, isByFirst) -> Relate.of(move, pair, isByFirst))));
     }
 
     private static Endpoint<Friends> withTerms(RecordEndpoint route, Relate.Move move, Answer.Success... successes) {
+        Result result = new Result(RecordEndpoint.result(FriendDocument.class).members().stream()
+                .filter(member -> move != Relate.Move.ACCEPT || !member.name().equals("invited_by"))
+                .toList());
         return route.serves(
                 FriendRequest.class,
                 form -> new Verb.Submit<>(
-                        RecordEndpoint.result(FriendDocument.class),
+                        result,
                         List.of(successes),
                         request -> relate(move, form.read(request), request, !form.names(request, "expires_at"))));
     }

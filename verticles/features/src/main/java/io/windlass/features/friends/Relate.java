@@ -84,14 +84,14 @@ record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
         if (move == Move.SHARE && before == Link.NONE) {
             return Outcome.refused(FriendsRejection.NOT_FRIENDS);
         }
-        // A user at the limit can still block those who have invited him.
+        // A user at the limit can still block those who have sent an invitation.
         if ((move != Move.BLOCK || before == Link.NONE) && after != before && state.isFull(pair, after)) {
             return Outcome.refused(FriendsRejection.TOO_MANY_FRIENDS);
         }
         boolean isKept = after == before && after == state.storedLink(pair);
         if (!move.hasTerms()) {
             return isKept
-                    ? Outcome.answered(Answer.done(terms.wish().document(state)))
+                    ? Outcome.answered(Answer.done(terms.wish().document(state).withoutTerms()))
                     : Outcome.logged(new LinkSet(this, after));
         }
         return isKept || (before == Link.NONE && after == Link.FRIENDS)
@@ -164,7 +164,7 @@ record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
 
         @Override
         public Answer answer(Friends state, Moment moment) {
-            return Answer.done(cause.terms.wish().document(state));
+            return Answer.done(cause.terms.wish().document(state).withoutTerms());
         }
     }
 

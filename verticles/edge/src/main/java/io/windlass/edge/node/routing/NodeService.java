@@ -20,7 +20,6 @@ import io.windlass.kernel.partition.Watch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /** The entry point to a node's partitions: routes each request and returns its reply. */
 public final class NodeService implements Service, RunService {
@@ -87,10 +86,7 @@ public final class NodeService implements Service, RunService {
      * @param budget counts the tasks that are relayed, and their results
      */
     public void join(
-            PeerCalls peers,
-            List<Feature<?>> features,
-            IntFunction<Optional<PartitionVerticle>> partitions,
-            Relays.Budget budget) {
+            PeerCalls peers, List<Feature<?>> features, Relays.PartitionsByNumber partitions, Relays.Budget budget) {
         forwarding = Forwarding.between(peers, features, callers);
         relays.join(new Relay(vertx, this, forwarding, budget.memory(), partitions));
         peers.serve(new ForwardDesk(forwarding, groups, partitions, relays.relay()));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** The parts of a node's service that depend on which replicas it has. Any thread. */
 public final class Relays implements Uploads {
@@ -77,4 +78,7 @@ public final class Relays implements Uploads {
                 .filter(partition -> !partition.isLocal())
                 .map(partition -> new RelayedUpload(relay(), feature, partition, origin));
     }
+
+    /** Finds a partition of this node. */
+    public interface PartitionsByNumber extends IntFunction<Optional<PartitionVerticle>> {}
 }

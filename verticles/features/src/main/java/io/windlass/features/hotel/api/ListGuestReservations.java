@@ -24,7 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lists reservations at all hotels, by the end of their holds. */
@@ -141,9 +140,7 @@ final class ListGuestReservations implements Plan<Hotels> {
     static Plan<Hotels> erasure(EndUser user) {
         var list = new ListGuestReservations(new Asked(
                 user.tenant(), Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.of(user.userId())));
-        return partitions -> Plan.each(
-                        IntStream.range(0, partitions).mapToObj(Route::at).toList(), list::erase)
-                .map(any -> OK);
+        return partitions -> Plan.each(routes(partitions), list::erase).map(any -> OK);
     }
 
     private Step<Hotels, Answer> erase(Route route) {
@@ -163,8 +160,7 @@ final class ListGuestReservations implements Plan<Hotels> {
             return Plan.refuse(
                     new Malformed(FieldType.INVALID_FIELD, "email", "send one of email, account_id and user"));
         }
-        return Plan.each(IntStream.range(0, partitions).mapToObj(Route::at).toList(), this::search)
-                .map(this::page);
+        return Plan.each(routes(partitions), this::search).map(this::page);
     }
 
     private Step<Hotels, List<Entry>> search(Route route) {
@@ -180,5 +176,12 @@ final class ListGuestReservations implements Plan<Hotels> {
         return Answer.done(new GuestReservations(
                 all.stream().limit(asked.limit).map(Entry::booking).toList(),
                 Pages.next(all, asked.limit, one -> one.place.nanos + "." + one.place.reservationId)));
+    }
+
+    private static List<Route> routes(int partitions) {
+        return Stream.iterate(0, index -> index + 1)
+                .limit(partitions)
+                .map(Route::at)
+                .toList();
     }
 }
