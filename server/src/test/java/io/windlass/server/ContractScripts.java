@@ -65,6 +65,9 @@ final class ContractScripts {
         if (feature.name().equals("keys")) {
             endAKey(run);
         }
+        if (feature.name().equals("friends")) {
+            acceptAnInvitation(run);
+        }
         return run;
     }
 
@@ -198,5 +201,14 @@ final class ContractScripts {
         run.submit(new Take(
                 new Group.Id(0, "old"), "", List.of(new Portion("t", new TopicPartition.Id(1, 0), 0, 1, 0, true)), 1));
         run.submit(new ClaimMessageIds(new Topic.Id(0, "t"), List.of(new ClaimMessageIds.Claim(new Id128(1, 2), 0))));
+    }
+
+    private static void acceptAnInvitation(ScriptedRun run) {
+        String path = " /v1/users/{user_id}/friends/{friend_id}";
+        for (String step : List.of("POST" + path + "/invite", "POST" + path + "/share", "PUT" + path)) {
+            run.call(step, "user_id", "a", "friend_id", "b", "expires_at", "2100-01-01T00:00:00Z");
+        }
+        run.call("GET" + path, "user_id", "b", "friend_id", "a");
+        run.call("POST" + path + "/accept", "user_id", "b", "friend_id", "a");
     }
 }

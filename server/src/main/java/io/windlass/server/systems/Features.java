@@ -10,6 +10,7 @@ import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.places.PlacesFeature;
 import io.windlass.features.queue.QueueFeature;
+import io.windlass.features.users.UsersFeature;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
@@ -17,7 +18,6 @@ import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ public final class Features {
         Feature<?> payment = new PaymentFeature(payments);
         Feature<?> alerts = new AlertsFeature();
         Feature<?> leaderboard = new LeaderboardFeature(sets);
-        Set<String> ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
+        var ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
                 .flatMap(feature -> feature.webhookEvents().stream())
                 .collect(Collectors.toSet());
         return List.of(
@@ -56,7 +56,8 @@ public final class Features {
                 new WebhooksFeature(payments.entropy(), ownEvents),
                 payment,
                 alerts,
-                new KeysFeature(() -> draw(payments.entropy())));
+                new KeysFeature(() -> draw(payments.entropy())),
+                new UsersFeature());
     }
 
     /** The one of {@code features} that has this class. */

@@ -5,6 +5,8 @@ import io.vertx.core.Future;
 import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.IdentityProvider;
+import io.windlass.edge.node.outbound.NodeCalls;
+import io.windlass.edge.node.outbound.NodeUserRoutes;
 import io.windlass.features.keys.KeysFeature;
 import io.windlass.server.config.AccessConfig;
 import io.windlass.server.config.NodeConfig;
@@ -37,6 +39,16 @@ public final class NodeAccess {
                 new StoredAccess(out.vertx(), out.service(), keys, cluster, registry),
                 provider,
                 config.isLegacy());
+        var systems = out.features().stream()
+                .filter(one -> !one.userRoutes().isEmpty()
+                        && node.systems().serves(one.access().system()))
+                .toList();
+        out.service()
+                .offer(new NodeUserRoutes(
+                        new NodeCalls(systems, out.service()),
+                        systems.stream()
+                                .flatMap(one -> one.userRoutes().stream())
+                                .toList()));
         callers.refused().register(registry);
     }
 

@@ -43,6 +43,8 @@ class EveryRouteIT {
             List.of("hotel:operate", "wallet:operate"),
             "POST /v1/payments/p-1/refunds",
             List.of("payments:write", "wallet:write"),
+            "GET /v1/leaderboards/chess/users/u1/friends",
+            List.of("leaderboards:read", "friends:read"),
             "PUT /v1/accounts/alice",
             List.of("wallet:operate"));
 

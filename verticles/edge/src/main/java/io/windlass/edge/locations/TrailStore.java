@@ -29,7 +29,7 @@ public final class TrailStore implements Trails {
     private static final Logger LOG = LoggerFactory.getLogger(TrailStore.class);
     private static final long WRITE_MILLIS = 1_000;
     private static final long EXPIRE_MILLIS = 3_600_000;
-    private static final long REFETCH_PAUSE_NANOS = 86_400_000_000_000L;
+    private static final long DAY_NANOS = 86_400_000_000_000L;
 
     /** The memory of a step in the write queue. */
     private static final int STEP_BYTES = 128;
@@ -47,6 +47,11 @@ public final class TrailStore implements Trails {
     private final WorkerExecutor worker;
     private final Queue<Added> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
+
+    /** The steps of this turn of the loop. They leave for the other nodes before their receipt does. */
+    private final Sink unsent = new Sink(0);
+
+    private final long keptNanos;
     private final TrailMeters meters;
     private final Vertx vertx;
     private final List<Long> timers = new ArrayList<>();
@@ -61,7 +66,7 @@ public final class TrailStore implements Trails {
     /** A repeated fetch stores its steps twice, so one that has failed waits for this time. */
     private long refetchAtNanos;
 
-    private record Added(Id128 thing, Location step, boolean isOwn) {}
+    private record Added(Id128 thing, Location step) {}
 
     /** The limit beyond which steps are dropped; asked once a second. */
     public interface Room {
@@ -87,13 +92,14 @@ public final class TrailStore implements Trails {
         this.meters = meters;
         this.waitingMax = room.waitingBytes() / STEP_BYTES;
         this.clock = clock;
+        this.keptNanos = days * DAY_NANOS;
         this.peers = peers;
         this.files = new TrailFiles(directory, days);
         this.worker = vertx.createSharedWorkerExecutor("trails", 1);
         this.catchUp = new TrailCatchUp(peers, clock::epochNanos, this::read);
         // Must precede the first write, which changes the file's modification time.
         worker.executeBlocking(() -> files.missingSince(clock.epochNanos())).onSuccess(catchUp::begin);
-        peers.open(catchUp, (thing, step) -> add(new Added(thing, step, false)));
+        peers.open(catchUp, (thing, step) -> add(new Added(thing, step)));
         timers.add(vertx.setPeriodic(WRITE_MILLIS, timer -> {
             waitingMax = room.waitingBytes() / STEP_BYTES;
             catchUp.turn();
@@ -126,7 +132,7 @@ public final class TrailStore implements Trails {
         loss = clock.epochNanos() < refetchAtNanos ? Optional.empty() : files.loss();
         loss.ifPresent(lost -> {
             hasDropped = false;
-            refetchAtNanos = clock.epochNanos() + REFETCH_PAUSE_NANOS;
+            refetchAtNanos = clock.epochNanos() + DAY_NANOS;
             catchUp.refetch(lost.fromNanos(), lost.toNanos());
         });
     }
@@ -145,7 +151,19 @@ public final class TrailStore implements Trails {
 
     @Override
     public void add(Thing thing, Location step) {
-        add(new Added(thing.key(), step, true));
+        add(new Added(thing.key(), step));
+        synchronized (unsent) {
+            if (unsent.length() == 0) {
+                vertx.runOnContext(now -> replicate());
+            }
+            peers.add(thing.key(), step, unsent);
+        }
+    }
+
+    private void replicate() {
+        synchronized (unsent) {
+            peers.send(unsent);
+        }
     }
 
     private void add(Added added) {
@@ -170,7 +188,7 @@ public final class TrailStore implements Trails {
     @Override
     public void read(
             Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
-        run(() -> files.read(thing, fromNanos, toNanos, countMax))
+        run(() -> files.read(thing, Math.max(fromNanos, clock.epochNanos() - keptNanos), toNanos, countMax))
                 .onComplete(read -> onRead.accept(Optional.ofNullable(read.result())));
     }
 
@@ -205,15 +223,11 @@ public final class TrailStore implements Trails {
 
     private void write() throws IOException {
         Map<Id128, List<Location>> steps = new LinkedHashMap<>();
-        Sink own = new Sink(0);
+
         for (Added added = waiting.poll(); added != null; added = waiting.poll()) {
             waitingCount.decrementAndGet();
             steps.computeIfAbsent(added.thing(), thing -> new ArrayList<>()).add(added.step());
-            if (added.isOwn()) {
-                peers.add(added.thing(), added.step(), own);
-            }
         }
-        peers.send(own);
         if (!steps.isEmpty()) {
             files.add(steps, clock.epochNanos());
             hasFailed = false;

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** Serves the calls of partitions to endpoints of their own node. Used on event loops. */
 public final class NodeCalls {
-    private final PathTrie<EndpointCall<?>> calls = new PathTrie<>();
+    final PathTrie<EndpointCall<?>> calls = new PathTrie<>();
 
     /** Serves the single-response endpoints of {@code features}. */
     public NodeCalls(List<Feature<?>> features, Service service) {

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -19,7 +20,6 @@ import io.windlass.kernel.partition.Watch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 
 /** The entry point to a node's partitions: routes each request and returns its reply. */
 public final class NodeService implements Service, RunService {
@@ -35,6 +35,7 @@ public final class NodeService implements Service, RunService {
     private final Relays relays;
 
     private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
+    private volatile UserRoutes routes = UserRoutes.NONE;
     private volatile boolean open;
 
     /** Creates the service, which refuses requests until {@link #open}. */
@@ -85,13 +86,20 @@ public final class NodeService implements Service, RunService {
      * @param budget counts the tasks that are relayed, and their results
      */
     public void join(
-            PeerCalls peers,
-            List<Feature<?>> features,
-            IntFunction<Optional<PartitionVerticle>> partitions,
-            Relays.Budget budget) {
+            PeerCalls peers, List<Feature<?>> features, Relays.PartitionsByNumber partitions, Relays.Budget budget) {
         forwarding = Forwarding.between(peers, features, callers);
         relays.join(new Relay(vertx, this, forwarding, budget.memory(), partitions));
         peers.serve(new ForwardDesk(forwarding, groups, partitions, relays.relay()));
+    }
+
+    /** Call before {@link #open}. */
+    public void offer(UserRoutes ofSystems) {
+        routes = ofSystems;
+    }
+
+    @Override
+    public UserRoutes routes() {
+        return routes;
     }
 
     @Override

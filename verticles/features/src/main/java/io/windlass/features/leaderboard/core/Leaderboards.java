@@ -144,7 +144,7 @@ public final class Leaderboards implements ChannelState {
         return keys;
     }
 
-    Profiles profiles() {
+    public Profiles profiles() {
         return profiles;
     }
 
