@@ -36,8 +36,8 @@ final class BareFeature<S> implements Published {
     BareFeature(Feature<S> feature) {
         this.feature = feature;
         this.tables = new Tables(feature.tables());
-        this.decided = feature.state(tables.decided());
         this.committed = feature.state(tables.committed());
+        this.decided = feature.decidedState(tables.decided(), committed);
         feature.genesis(decided).forEach(this::run);
         commit();
     }

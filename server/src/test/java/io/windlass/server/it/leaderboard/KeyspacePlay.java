@@ -2,11 +2,12 @@ package io.windlass.server.it.leaderboard;
 
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Commands on hashes, expiries and whole keys. They avoid the differences that the manual lists:
- * none reads the order of ties, and no hash takes the name of an emptied sorted set.
+ * none reads the order of ties.
  */
 final class KeyspacePlay {
     /** Wrong types, wrong arguments and transactions. */
@@ -94,6 +95,42 @@ final class KeyspacePlay {
 
     List<String> commands(int count) {
         return IntStream.range(0, count).mapToObj(i -> command()).toList();
+    }
+
+    /** Watched transactions, into which another client writes. Keys expire, are emptied and change their type. */
+    String races(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> String.join(
+                        "\n",
+                        "WATCH" + raced(),
+                        "other: " + race(),
+                        "MULTI",
+                        race(),
+                        "other: " + race(),
+                        race(),
+                        race(),
+                        "TYPE" + raced(),
+                        "EXEC\n"))
+                .collect(Collectors.joining());
+    }
+
+    private String race() {
+        return any(
+                        "ZINCRBY%s 1 a",
+                        "ZINCRBY%s 1 b",
+                        "ZREM%s a b",
+                        "HINCRBY%s a 1",
+                        "HDEL%s a",
+                        "EXPIRE%s 900",
+                        "PERSIST%s",
+                        "DEL%s",
+                        "ZCARD%s",
+                        "RENAME%s" + raced())
+                .replace("%s", raced());
+    }
+
+    private String raced() {
+        return " r:" + random.nextInt(4);
     }
 
     /** Commands that read all that the others have written. */

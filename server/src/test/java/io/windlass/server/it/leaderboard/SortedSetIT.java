@@ -1,6 +1,7 @@
 package io.windlass.server.it.leaderboard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.kernel.endpoint.Slots;
@@ -30,9 +31,11 @@ class SortedSetIT {
 
     private static final String TRANSACTIONS = """
             ZADD w 1 u1
-            WATCH w x
+            WATCH w w:x
             MULTI
             ZADD w 2 u1
+            PING
+            UNWATCH
             ZCARD w
             EXEC
             WATCH w
@@ -137,7 +140,9 @@ class SortedSetIT {
                 }
                 compare(new KeyspacePlay(version).commands(1_000), redis, windlass);
             }
-            for (String line : (TRANSACTIONS + KeyspacePlay.CASES).lines().toList()) {
+            for (String line : (TRANSACTIONS + KeyspacePlay.CASES + new KeyspacePlay(5).races(150))
+                    .lines()
+                    .toList()) {
                 boolean isOther = line.startsWith("other: ");
                 String command = line.replace("other: ", "");
                 assertEquals(
@@ -150,8 +155,7 @@ class SortedSetIT {
             String here = Slots.idIn(0, 0, 3);
             String there = Slots.idIn(0, 1, 3);
             windlass.send(List.of("DEL " + here + " " + there, "ZADD " + here + " 1 a"));
-            assertEquals("+OK", windlass.send("RENAME " + here + " " + there));
-            assertEquals(":1", windlass.send("ZCARD " + there));
+            assertTrue(windlass.send("RENAME " + here + " " + there).startsWith("-CROSSSLOT"));
             // an idle partition deletes a key on time
             windlass.send("PEXPIRE w 50");
             Await.until(() -> windlass.send("EXISTS w").equals(":0"));

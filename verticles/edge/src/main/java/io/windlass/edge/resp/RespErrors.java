@@ -26,11 +26,12 @@ final class RespErrors {
 
     static String of(Answer answer) {
         if (answer instanceof Malformed malformed) {
-            return "ERR " + malformed.detail();
+            return malformed.code().equals(Malformed.FORBIDDEN)
+                    ? "NOPERM " + malformed.detail()
+                    : coded(malformed.detail());
         }
         if (answer instanceof Rejected rejected) {
-            String title = rejected.rejection().title();
-            return title.startsWith("WRONGTYPE ") || title.startsWith("CROSSSLOT ") ? title : "ERR " + title;
+            return coded(rejected.rejection().title());
         }
         Unavailable unavailable = (Unavailable) answer;
         return word(unavailable.reason()) + " " + unavailable.detail();
@@ -44,5 +45,9 @@ final class RespErrors {
             case STORAGE_FULL -> "MISCONF";
             case OUTCOME_UNKNOWN, INTERNAL_ERROR, FAILED -> "ERR";
         };
+    }
+
+    private static String coded(String text) {
+        return text.startsWith("WRONGTYPE ") || text.startsWith("CROSSSLOT ") ? text : "ERR " + text;
     }
 }

@@ -64,13 +64,13 @@ final class RespRun<S> {
     /** The number of leading requests that can be served together. */
     private int together() {
         int count = 0;
-        while (count < requests.size() && !isAlone(requests.get(count))) {
+        while (count < requests.size() && !isPlanned(requests.get(count))) {
             count++;
         }
         return Math.max(count, 1);
     }
 
-    private static <S> boolean isAlone(Read<Verb.Demand<S>> read) {
+    static <S> boolean isPlanned(Read<Verb.Demand<S>> read) {
         return read instanceof Read.Good<Verb.Demand<S>> good && good.value() instanceof Verb.Planned;
     }
 

@@ -11,6 +11,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.events.Position;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
  */
 final class RespSession implements RespParser.Receiver {
     private static final int RUN_MAX = 1_024;
+    private static final String OVER_RATE = "TRYAGAIN the rate of the key is exceeded";
 
     private final Map<String, RespDesk<?>> desks;
     private final ConnectionCommands ownCommands;
@@ -37,8 +39,7 @@ final class RespSession implements RespParser.Receiver {
     private final Line line;
     private final ArrayDeque<RespRequest> waiting = new ArrayDeque<>();
     private final Transaction transaction = new Transaction();
-    private final Watching watching;
-    private final JoinedReplies joined = new JoinedReplies();
+
     private final Map<Integer, Position> seen = new TreeMap<>();
 
     /** The run that is being served. */
@@ -73,7 +74,6 @@ final class RespSession implements RespParser.Receiver {
         this.ownCommands = ownCommands;
         this.meters = meters;
         this.replies = new RespReplies(ownCommands, line::send);
-        this.watching = new Watching(desks, transaction, replies);
     }
 
     @Override
@@ -137,14 +137,8 @@ final class RespSession implements RespParser.Receiver {
         if (hasKey && transaction.takes(next)) {
             take();
             Optional<String> problem = problem(next, desk);
-            boolean isWatch = next.name().equals(RespCommand.WATCH);
-            if (watching.takes(next) && (problem.isEmpty() || !isWatch)) {
-                isBusy = true;
-                askedNanos = System.nanoTime();
-                ownCommands.caller().quota().owe(1);
-                watching.serve(next, ownCommands.caller().tenant(), this::watched);
-            } else {
-                prepend(replies.write(writer -> transaction.take(next, problem, writer)));
+            if (replies.write(writer -> transaction.take(next, problem, writer))) {
+                transact(next);
             }
         } else if (desk == null) {
             take();
@@ -160,13 +154,41 @@ final class RespSession implements RespParser.Receiver {
         }
     }
 
-    private void watched(List<RespRequest> next, List<Position> positions) {
-        isBusy = false;
-        meters.answered(1, askedNanos);
-        see(positions);
-        prepend(next);
-        replies.send();
-        serve();
+    private void transact(RespRequest request) {
+        RespDesk<?> desk = desks.get(RespCommand.WATCH);
+        if (request.name().equals(RespCommand.WATCH)) {
+            ownCommands.caller().quota().owe(1);
+            batches(desk, 1).watch(request, transaction);
+            return;
+        }
+        List<RespBatch.WatchedKey> watches = transaction.watched();
+        List<RespRequest> requests = transaction.close();
+        if (isWithinRate(requests.size())) {
+            batches(desk, requests.size()).serve(requests, watches, true);
+        } else {
+            replies.addError(OVER_RATE);
+        }
+    }
+
+    private boolean isWithinRate(int requests) {
+        if (ownCommands.caller().quota().take() > 0) {
+            return false;
+        }
+        ownCommands.caller().quota().owe(Math.max(0, requests - 1));
+        return true;
+    }
+
+    /** Pauses the session until {@code count} requests are served. */
+    private <S> RespBatches<S> batches(RespDesk<S> desk, int count) {
+        isBusy = true;
+        askedNanos = System.nanoTime();
+        return new RespBatches<>(desk, ownCommands.caller(), replies, positions -> {
+            isBusy = false;
+            meters.answered(count, askedNanos);
+            see(positions);
+            replies.send();
+            serve();
+        });
     }
 
     /** Returns the error for an unknown command, a missing scope or a wrong argument count. */
@@ -185,14 +207,6 @@ final class RespSession implements RespParser.Receiver {
         return command.hasCount(request.words().size())
                 ? Optional.empty()
                 : Optional.of(RespErrors.wrongCount(command.name().toLowerCase(Locale.ROOT)));
-    }
-
-    /** Puts {@code requests} at the front of the queue. */
-    private void prepend(List<RespRequest> requests) {
-        for (int i = requests.size() - 1; i >= 0; i--) {
-            waiting.addFirst(requests.get(i));
-            waitingBytes += requests.get(i).bytes();
-        }
     }
 
     private boolean canServe() {
@@ -217,18 +231,27 @@ final class RespSession implements RespParser.Receiver {
             return;
         }
         List<RespRequest> requests = take(desk, scope);
-        if (caller.quota().take() > 0) {
-            requests.forEach(one -> replies.addError("TRYAGAIN the rate of the key is exceeded"));
+        if (!isWithinRate(requests.size())) {
+            requests.forEach(one -> replies.addError(OVER_RATE));
             return;
         }
-        caller.quota().owe(requests.size() - 1);
-        List<Read<Verb.Demand<S>>> parts = new ArrayList<>(requests.size());
+        List<Read<Verb.Demand<S>>> demands = new ArrayList<>(requests.size());
         for (RespRequest request : requests) {
-            int before = parts.size();
-            addParts(desk.commands().get(request.name()), request, parts);
-            joined.expect(parts.size() - before);
+            RespCommand<S> command = desk.commands().get(request.name());
+            if (command.parts(request.arguments()).size() > 1) {
+                break;
+            }
+            Read<Verb.Demand<S>> demand = read(command, caller.tenant(), request.arguments());
+            if (scope != Scope.READ && RespRun.isPlanned(demand)) {
+                break;
+            }
+            demands.add(demand);
         }
-        run = Optional.of(new RespRun<>(desk, scope, parts, this::answered));
+        if (demands.size() == requests.size()) {
+            run = Optional.of(new RespRun<>(desk, scope, demands, this::answered));
+        } else {
+            batches(desk, requests.size()).serve(requests, List.of(), false);
+        }
     }
 
     /** Dequeues the consecutive requests that need {@code scope}. */
@@ -241,24 +264,17 @@ final class RespSession implements RespParser.Receiver {
                     || desk.refusal(ownCommands.caller(), waiting.element()).isPresent()) {
                 break;
             }
-            requests.add(take());
+            // A read of several keys goes alone: the replies of a batch cannot wait for a slow client.
+            boolean isAlone = scope == Scope.READ
+                    && next.parts(waiting.element().arguments()).size() > 1;
+            if (!isAlone || requests.isEmpty()) {
+                requests.add(take());
+            }
+            if (isAlone) {
+                break;
+            }
         }
         return requests;
-    }
-
-    /** Adds the parts of a request, or only the first invalid one, so that none is executed. */
-    private <S> void addParts(RespCommand<S> command, RespRequest request, List<Read<Verb.Demand<S>>> parts) {
-        int before = parts.size();
-        List<List<String>> split = command.parts(request.arguments());
-        for (int i = 0; i < split.size(); i++) {
-            Read<Verb.Demand<S>> part = read(command, ownCommands.caller().tenant(), split.get(i));
-            if (part instanceof Read.Bad) {
-                parts.subList(before, parts.size()).clear();
-                parts.add(part);
-                return;
-            }
-            parts.add(part);
-        }
     }
 
     private static <S> Read<Verb.Demand<S>> read(RespCommand<S> command, int tenant, List<String> arguments) {
@@ -276,7 +292,7 @@ final class RespSession implements RespParser.Receiver {
         meters.answered(all.size(), askedNanos);
         for (Reply reply : all) {
             see(reply.positions());
-            joined.add(reply.answer()).ifPresent(replies::add);
+            replies.add(reply.answer());
         }
         replies.send();
         serve();

@@ -29,13 +29,6 @@ final class RespWriter implements DocumentWriter {
         this.isResp3 = version == RESP3;
     }
 
-    /** Encodes a document in RESP2 and returns it as a string. */
-    static String text(Document document) {
-        Sink out = new Sink(USUAL_BYTES);
-        new RespWriter(out, RESP2).document(document);
-        return new String(out.toBytes(), StandardCharsets.ISO_8859_1);
-    }
-
     /** Writes a document's only value, or else all its values as an array. */
     void document(Document document) {
         int count = Count.of(document);

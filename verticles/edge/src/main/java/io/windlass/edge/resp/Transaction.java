@@ -1,25 +1,25 @@
 package io.windlass.edge.resp;
 
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The requests between {@code MULTI} and {@code EXEC}, which are served in their order on {@code
- * EXEC}, and the keys that are watched until then. Commands of other clients may be served between
- * them. Used on the connection's event loop.
- */
+/** The requests between {@code MULTI} and {@code EXEC}, and the watched keys. Used on the connection's event loop. */
 final class Transaction {
     private static final int BYTES_MAX = 4 << 20;
+    private static final int WATCHED_MAX = 1_000;
     private static final Set<String> OWN = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "UNWATCH");
 
     /** Commands that execute immediately, even in a transaction. */
     private static final Set<String> NEVER_QUEUED = Set.of("QUIT", "RESET", "POST", "HOST:");
 
     private final List<RespRequest> queued = new ArrayList<>();
-    private Optional<WatchedKeys<?>> watched = Optional.empty();
+    private final Map<String, RespBatch.WatchedKey> watched = new LinkedHashMap<>();
     private boolean isOpen;
     private boolean hasFailed;
     private int bytes;
@@ -41,48 +41,50 @@ final class Transaction {
      * Handles a transaction command or queues a request.
      *
      * @param problem the request's validation error, if any
-     * @return after {@code EXEC}, the queued requests, whose replies fill the array started here
+     * @return whether it is a valid {@code WATCH} or {@code EXEC}, which the caller has to serve
      */
-    List<RespRequest> take(RespRequest request, Optional<String> problem, RespWriter writer) {
+    boolean take(RespRequest request, Optional<String> problem, RespWriter writer) {
         String name = request.name();
         if (name.equals("EXEC")) {
-            return execute(writer);
+            return mayExecute(writer);
+        }
+        if (name.equals(RespCommand.WATCH) && problem.isEmpty()) {
+            return mayWatch(request, writer);
         }
         if (name.equals("MULTI")) {
             begin(writer);
-        } else if (name.equals(RespCommand.WATCH) && problem.isEmpty()) {
-            writer.error("ERR WATCH inside MULTI is not allowed");
         } else if (name.equals("DISCARD")) {
             discard(writer);
         } else if (isOpen) {
-            queue(request, problem, writer);
-        } else if (problem.isPresent() && name.equals(RespCommand.WATCH)) {
-            writer.error(problem.get());
+            boolean isLogin = name.equals("AUTH") || name.equals("HELLO");
+            queue(request, isLogin ? Optional.of("ERR Command not allowed inside a transaction") : problem, writer);
+        } else if (name.equals(RespCommand.WATCH)) {
+            writer.error(problem.orElseThrow());
         } else {
-            watched = Optional.empty();
+            watched.clear();
             writer.simple("OK");
         }
-        return List.of();
+        return false;
     }
 
-    /** Whether a {@code MULTI} is open. */
-    boolean isOpen() {
-        return isOpen;
+    private boolean mayWatch(RespRequest request, RespWriter writer) {
+        if (!isOpen && watched.size() + request.arguments().size() <= WATCHED_MAX) {
+            return true;
+        }
+        writer.error(
+                isOpen
+                        ? "ERR WATCH inside MULTI is not allowed"
+                        : "ERR a client watches at most " + WATCHED_MAX + " keys");
+        return false;
     }
 
-    /** Sets the watched keys. */
-    void watch(WatchedKeys<?> keys) {
-        watched = Optional.of(keys);
+    /** Watches a key, unless it is watched already. */
+    void watch(RespBatch.WatchedKey key) {
+        watched.putIfAbsent(key.key(), key);
     }
 
-    /** The keys that the client watches, if there are any. */
-    Optional<WatchedKeys<?>> watched() {
-        return watched;
-    }
-
-    /** Whether {@code EXEC} would serve the requests that wait. */
-    boolean isReady() {
-        return isOpen && !hasFailed;
+    List<RespBatch.WatchedKey> watched() {
+        return List.copyOf(watched.values());
     }
 
     /** Ends the transaction and returns the queued requests. */
@@ -98,7 +100,7 @@ final class Transaction {
         bytes = 0;
         isOpen = false;
         hasFailed = false;
-        watched = Optional.empty();
+        watched.clear();
     }
 
     private void begin(RespWriter writer) {
@@ -134,17 +136,13 @@ final class Transaction {
         }
     }
 
-    private List<RespRequest> execute(RespWriter writer) {
+    private boolean mayExecute(RespWriter writer) {
         if (!isOpen) {
             writer.error("ERR EXEC without MULTI");
-            return List.of();
-        }
-        if (hasFailed) {
+        } else if (hasFailed) {
             writer.error("EXECABORT Transaction discarded because of previous errors.");
             end();
-            return List.of();
         }
-        writer.array(queued.size());
-        return close();
+        return isOpen;
     }
 }

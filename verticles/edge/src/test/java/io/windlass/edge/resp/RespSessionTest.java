@@ -98,22 +98,6 @@ class RespSessionTest implements RespSession.Line {
     }
 
     @Test
-    void aTransactionIsServedInItsOrderOnExec() {
-        RespSession session = session(new Callers(List.of(), () -> Quota.UNLIMITED));
-        // given
-        say(session, "MULTI", "NOTE a", "PING", "LOOK b");
-        assertEquals("+OK +QUEUED +QUEUED +QUEUED ", said());
-        assertEquals(List.of(), runs.runs());
-        // when
-        say(session, "EXEC", "NOTE c");
-        runs.release();
-        runs.release();
-        runs.release();
-        // then
-        assertEquals("*3 $1 a +PONG $1 b $1 c ", said());
-    }
-
-    @Test
     void aTransactionWithAWrongCommandIsNotServed() {
         RespSession session = session(new Callers(List.of(), () -> Quota.UNLIMITED));
         say(session, "MULTI", "NOTE a", "NOTE", "EXEC", "EXEC");

@@ -11,7 +11,7 @@ import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.KeyEvent;
-import io.windlass.features.leaderboard.resp.SortedSetCommands;
+import io.windlass.features.leaderboard.resp.RedisPort;
 import io.windlass.features.leaderboard.spread.FinalStandings;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -20,7 +20,6 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
-import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
@@ -32,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
-public final class LeaderboardFeature implements WinnersDueWork {
+public final class LeaderboardFeature implements WinnersDueWork, RedisPort {
     /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. */
     private static final int TOMBSTONES_KEPT = 1_000;
 
@@ -78,7 +77,12 @@ public final class LeaderboardFeature implements WinnersDueWork {
 
     @Override
     public Leaderboards state(TableSource source) {
-        return new Leaderboards(source, sets);
+        return new Leaderboards(source, sets, Optional.empty());
+    }
+
+    @Override
+    public Leaderboards decidedState(TableSource source, Leaderboards committed) {
+        return new Leaderboards(source, sets, Optional.of(committed));
     }
 
     @Override
@@ -143,11 +147,6 @@ public final class LeaderboardFeature implements WinnersDueWork {
     @Override
     public List<PackedKind<Leaderboards>> packed() {
         return LeaderboardPacked.ALL;
-    }
-
-    @Override
-    public List<RespCommand<Leaderboards>> respCommands() {
-        return SortedSetCommands.ALL;
     }
 
     @Override

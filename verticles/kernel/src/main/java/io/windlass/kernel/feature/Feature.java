@@ -41,6 +41,11 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     /** Creates the feature's state on top of the tables of {@code source}. */
     S state(TableSource source);
 
+    /** The state of the decided rows, for rules that need the views of the {@code committed} ones. */
+    default S decidedState(TableSource source, S committed) {
+        return state(source);
+    }
+
     /** Its commands. */
     List<MessageType<Command<S>>> commands();
 

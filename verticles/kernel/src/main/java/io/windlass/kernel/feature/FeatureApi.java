@@ -8,6 +8,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.protocol.Page;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
@@ -53,6 +54,11 @@ public interface FeatureApi<S> {
     /** Its commands for the port of the Redis protocol. */
     default List<RespCommand<S>> respCommands() {
         return List.of();
+    }
+
+    /** The planner of transactions for those commands. One feature at most has one. */
+    default Optional<RespBatch.Planner<S>> respPlanner() {
+        return Optional.empty();
     }
 
     /** Its broker for the port of the Kafka protocol; one feature at most has one. */

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 final class Decider {
     private static final int GROUP = 32;
     private final FrameBuilder builder;
+    private final FrameChain chain;
     private final Inbox inbox;
     private final Outcomes outcomes = new Outcomes();
     private final EventLookup lookup;
@@ -48,6 +49,7 @@ final class Decider {
             Runnable onRoom,
             PartitionObserver observer) {
         this.builder = builder;
+        this.chain = builder.chain;
         this.inbox = inbox;
         this.lookup = lookup;
         this.fetching = fetching;
@@ -67,6 +69,7 @@ final class Decider {
     void stop() {
         builder.takePromises().forEach(Promise::refuse);
         outcomes.leave();
+        chain.leave();
     }
 
     /** Whether the last frame had steps of runs. */
@@ -82,6 +85,7 @@ final class Decider {
     /** Stops waiting for outcomes, because another node leads. */
     void leave() {
         outcomes.leave();
+        chain.leave();
     }
 
     /**
@@ -97,7 +101,7 @@ final class Decider {
     void fill() {
         outcomes.beginFrame();
         boolean hasFit = true;
-        while (hasFit && inbox.hasNext() && hasRoom() && builder.room() > 0) {
+        while (hasFit && !chain.isWriting() && inbox.hasNext() && hasRoom() && builder.room() > 0) {
             InboxItem first = inbox.first();
             if (inbox.isBehindParked() || (first instanceof WaitingCommand<?> && !inbox.isNear() && !isNear())) {
                 inbox.park();
@@ -118,6 +122,7 @@ final class Decider {
                 inbox.park();
             }
         }
+        chain.write();
     }
 
     /** Prefetches rows for the next single commands; false if they must wait for archived rows. */
@@ -208,16 +213,16 @@ final class Decider {
             if (outcome.isPresent() && inbox.waits().add(waiting, outcome.get())) {
                 return true;
             }
-            written = write(outcome);
+            written = write(waiting, outcome);
         } catch (RuntimeException | Error e) {
             refuse(e, waiting.onReply());
             return true;
         }
         if (written.isEmpty()) {
-            return false;
+            return chain.isWriting();
         }
         if (written.get() instanceof Outcome.Logged<S> logged) {
-            evolve(waiting, logged.events(), moment);
+            evolve(waiting, logged, moment);
         } else if (written.get() instanceof Outcome.Recalled<S> recalled) {
             builder.promise(new Recall<>(waiting, recalled.sequence()));
         } else {
@@ -227,13 +232,13 @@ final class Decider {
         return true;
     }
 
-    /** Writes the events of an outcome; empty if they need the next frame. */
-    private <S> Optional<Outcome<S>> write(Optional<Outcome<S>> outcome) {
+    /** Writes the events of an outcome; empty if they need the next frame, or a chain has taken them. */
+    private <S> Optional<Outcome<S>> write(WaitingCommand<S> waiting, Optional<Outcome<S>> outcome) {
         if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
             return outcome;
         }
         if (!isWritable(logged.events())) {
-            logged = new Outcome.Logged<>(logged.fallback());
+            logged = new Outcome.Logged<>(logged.fallback(), List.of(), logged.answer());
         }
         if (logged.events().isEmpty() || !isWritable(logged.events())) {
             return Optional.of(Outcome.answered(FormatFeature.TOO_NEW));
@@ -241,7 +246,16 @@ final class Decider {
         if (builder.addAll(logged.events())) {
             return Optional.of(logged);
         }
-        return builder.fitsNext() ? Optional.empty() : Optional.of(Outcome.answered(builder.tooLarge()));
+        if (builder.fitsNext()) {
+            return Optional.empty();
+        }
+        if (logged.answer().isEmpty() || !logged.events().stream().allMatch(builder::fitsAlone)) {
+            return Optional.of(Outcome.answered(builder.tooLarge()));
+        }
+        if (builder.count() == 0) {
+            chain.begin(waiting, logged);
+        }
+        return Optional.empty();
     }
 
     private <S> boolean isWritable(List<Event<S>> events) {
@@ -254,7 +268,8 @@ final class Decider {
     }
 
     /** Changes the decided rows, and promises the answer that the last event makes. */
-    private <S> void evolve(WaitingCommand<S> waiting, List<Event<S>> events, Moment first) {
+    private <S> void evolve(WaitingCommand<S> waiting, Outcome.Logged<S> logged, Moment first) {
+        List<Event<S>> events = logged.events();
         S state = waiting.hosted().decided();
         Moment moment = first;
         try {
@@ -276,7 +291,7 @@ final class Decider {
             for (Event<S> event : events) {
                 builder.countBusiness(event, state, moment);
             }
-            Answer answer = last.answer(state, moment);
+            Answer answer = logged.answer().isPresent() ? logged.answer().get() : last.answer(state, moment);
             builder.promise(new Promise.Ready.Settled<>(outcomes, waiting, last, answer, moment));
         } catch (RuntimeException | Error e) {
             observer.requestFailed(e);

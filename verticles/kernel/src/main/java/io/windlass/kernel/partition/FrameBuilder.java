@@ -26,6 +26,7 @@ final class FrameBuilder {
     private final Limits limits;
     private final int bytesMax;
     private final Sink sink = new Sink(CAPACITY);
+    final FrameChain chain;
     private int partition;
     private long firstSequence;
     private long timeNanos;
@@ -49,6 +50,7 @@ final class FrameBuilder {
         this.inUse = inUse;
         this.limits = limits;
         this.bytesMax = bytesMax;
+        this.chain = new FrameChain(this);
     }
 
     void begin(int inPartition, long sequence, long time) {
@@ -110,6 +112,13 @@ final class FrameBuilder {
         count++;
     }
 
+    /** Whether {@code event} alone would fit into an empty frame. */
+    boolean fitsAlone(Event<?> event) {
+        sink.rewind(length);
+        write(event);
+        return fitsNext();
+    }
+
     /** Whether the events that just failed to fit would fit into an empty frame. */
     boolean fitsNext() {
         return sink.length() - length <= bytesMax;
@@ -158,7 +167,7 @@ final class FrameBuilder {
      */
     DecidedFrame end(int term, long now) {
         sink.rewind(length);
-        Proposal events = new Proposal(firstSequence, timeNanos, count, sink.toBytes());
+        Proposal events = new Proposal(firstSequence, timeNanos, count, chain.marked(sink.toBytes(), format));
         return new DecidedFrame(term, events, types, takePromises(), now);
     }
 }

@@ -130,7 +130,7 @@ public final class Partition implements Consensus.Listener {
         guarded(() -> {
             while (phase == Phase.LEADING
                     && upkeep.hasRoom(fetching::leaveAll)
-                    && inbox.hasNext()
+                    && (inbox.hasNext() || builder.chain.isWriting())
                     && decider.hasRoom()
                     && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
                 decideFrame();
@@ -143,9 +143,14 @@ public final class Partition implements Consensus.Listener {
     public <S> void ask(Feature<S> feature, Question<S> question, Consumer<Reply> onReply) {
         if (phase == Phase.RECOVERING || phase == Phase.STOPPED) {
             onReply.accept(Replies.notReady());
-            return;
+        } else if (builder.chain.isOpen()) {
+            builder.chain.hold(
+                    () -> ask(feature, question, onReply),
+                    onReply,
+                    world.clock().monotonicNanos());
+        } else {
+            inquiries.ask(hosts.of(feature), question, applied::end, onReply);
         }
-        inquiries.ask(hosts.of(feature), question, applied::end, onReply);
     }
 
     /** A frozen cut of the committed rows. */
@@ -245,6 +250,7 @@ public final class Partition implements Consensus.Listener {
     @Override
     public void settled(int inTerm) {
         observer.reached(inTerm, applied.end().sequence(), digest());
+        builder.chain.release(inTerm);
         inFlight.refuseLeft();
         leaveIfIdle();
     }
@@ -284,6 +290,7 @@ public final class Partition implements Consensus.Listener {
         }
         phase = Phase.STOPPED;
         inFlight.drop();
+        builder.chain.release(Integer.MAX_VALUE);
         decider.stop();
         inbox.stop("the partition has stopped");
         observer.failed(cause);
@@ -296,7 +303,8 @@ public final class Partition implements Consensus.Listener {
     }
 
     private void decideFrame() {
-        long time = Math.max(world.clock().epochNanos(), decided.timeNanos() + 1);
+        // Time stands still during a chain, so that nothing expires between its frames.
+        long time = Math.max(builder.chain.isWriting() ? 0 : world.clock().epochNanos(), decided.timeNanos() + 1);
         builder.begin(number, decided.sequence() + 1, time);
         decider.fill();
         if (builder.count() == 0) {
@@ -312,6 +320,7 @@ public final class Partition implements Consensus.Listener {
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {
         applied.prepare(events);
+        builder.chain.committed(inTerm, events);
         if (inFlight.isOwn(inTerm, events)) {
             tables.commit();
         } else {
@@ -321,6 +330,7 @@ public final class Partition implements Consensus.Listener {
         applied.advance(events, place);
         observer.reached(inTerm, applied.end().sequence(), digest());
         upkeep.committed(events);
+        builder.chain.release(inTerm);
         inbox.wake();
         hosts.publish(observer);
         inFlight.remove(inTerm, events)
@@ -348,6 +358,7 @@ public final class Partition implements Consensus.Listener {
         }
         long before = world.clock().monotonicNanos() - limits.waitNanos();
         decider.expire(before);
+        builder.chain.expire(before);
         inbox.expire(before);
         inFlight.expire(before);
         upkeep.sweep();

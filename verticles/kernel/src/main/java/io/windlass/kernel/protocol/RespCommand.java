@@ -62,7 +62,7 @@ public record RespCommand<S>(
     }
 
     /**
-     * Splits {@code arguments} into parts that run separately; the reply is the sum of their
+     * Splits {@code arguments} into parts whose events fit a frame; the reply is the sum of their
      * replies.
      */
     public List<List<String>> parts(List<String> arguments) {

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +20,14 @@ public sealed interface Outcome<S> {
      * @param events at least one; all are written in the same frame
      * @param fallback logged instead while the cluster writes an older format than that of {@code
      *     events}
+     * @param answer replaces that of the last event. Such an outcome may be larger than a frame: it then takes
+     *     consecutive frames, between which nothing is decided or read
      */
-    record Logged<S>(List<Event<S>> events, List<Event<S>> fallback) implements Outcome<S> {
+    record Logged<S>(List<Event<S>> events, List<Event<S>> fallback, Optional<Answer> answer) implements Outcome<S> {
+        public Logged(List<Event<S>> events, List<Event<S>> fallback) {
+            this(events, fallback, Optional.empty());
+        }
+
         /** Events that wait for their format: until then the command is refused. */
         public Logged(List<Event<S>> events) {
             this(events, List.of());

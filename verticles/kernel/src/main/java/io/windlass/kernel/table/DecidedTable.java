@@ -1,6 +1,7 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -249,5 +250,10 @@ final class DecidedTable<R> implements Rows<R> {
         } else {
             committed.put(frame.words(), frame.offset(row), frame.sumBefore(row));
         }
+    }
+
+    @Override
+    public List<Key> uncommitted() {
+        return pending.keys();
     }
 }

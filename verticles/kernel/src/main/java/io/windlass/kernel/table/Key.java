@@ -98,4 +98,9 @@ public record Key(long first, long second, long third, long fourth) {
         mixed = mixed * 0x9e3779b97f4a7c15L + fourth;
         return Hashes.mix(mixed);
     }
+
+    /** The key of the row at {@code at}, whose key has {@code count} words. */
+    static Key ofRow(long[] words, int at, int count) {
+        return new Key(words[at], word(words, at, count, 1), word(words, at, count, 2), word(words, at, count, 3));
+    }
 }

@@ -1,7 +1,9 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -166,6 +168,17 @@ final class PendingRows {
         if (frames[next] == null) {
             frames[next] = frame;
         }
+    }
+
+    /** The keys of all rows, the oldest first. */
+    List<Key> keys() {
+        List<Key> keys = new ArrayList<>();
+        for (int frame = oldest; frame != after(open); frame = after(frame)) {
+            for (int row = 0; row < frames[frame].count(); row++) {
+                keys.add(Key.ofRow(frames[frame].words(), row * width, keyWords));
+            }
+        }
+        return keys;
     }
 
     /** Discards all rows. */

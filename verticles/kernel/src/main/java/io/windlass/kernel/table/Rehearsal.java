@@ -3,6 +3,7 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,14 +14,44 @@ import java.util.function.Consumer;
  * discarded afterwards; at other times they go to the tables below.
  */
 public final class Rehearsal implements TableSource {
+    /** The work of writing a row or of putting it into a reply. Looking one up counts as 1. */
+    public static final int ROW_WORK = 16;
+
+    /** Above the references of a real store, and within the 40 bits that some rows have for one. */
+    private static final long FIRST_TEXT = 1L << 39;
+
+    private static final int BYTES_PER_WORK = 4;
+
     private final TableSource source;
-    private final List<Map<Key, ?>> written = new ArrayList<>();
+    private final Map<String, Layer<?>> layers = new HashMap<>();
     private final List<byte[]> texts = new ArrayList<>();
     private boolean isRunning;
+    private long workLeft = Long.MAX_VALUE;
+
+    /** Ends a rehearsal that has used up its work. */
+    public static final class ExhaustedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     /** Wraps {@code source}. */
     public Rehearsal(TableSource source) {
         this.source = source;
+    }
+
+    /** Tables for one use, which never write to {@code source}. */
+    public static Rehearsal begin(TableSource source, long workMax) {
+        Rehearsal tables = new Rehearsal(source);
+        tables.isRunning = true;
+        tables.workLeft = workMax;
+        return tables;
+    }
+
+    /** Counts work, and throws {@link ExhaustedException} at the limit. */
+    public void spend(long work) {
+        workLeft -= work;
+        if (workLeft < 0) {
+            throw new ExhaustedException();
+        }
     }
 
     /** Runs {@code action}, and discards what it has written. */
@@ -30,19 +61,17 @@ public final class Rehearsal implements TableSource {
             action.run();
         } finally {
             isRunning = false;
-            written.forEach(Map::clear);
+            layers.values().forEach(layer -> layer.changed.clear());
             texts.clear();
         }
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public <R> Rows<R> rows(RowType<R> type) {
-        Layer<R> layer = new Layer<>(type, source.rows(type));
-        written.add(layer.changed);
-        return layer;
+        return (Rows<R>) layers.computeIfAbsent(type.name(), name -> new Layer<>(type, source.rows(type)));
     }
 
-    /** The byte strings of a rehearsal have negative references. */
     @Override
     public ByteStore bytes() {
         ByteStore below = source.bytes();
@@ -53,12 +82,15 @@ public final class Rehearsal implements TableSource {
                     return below.add(value);
                 }
                 texts.add(value);
-                return -texts.size();
+                return FIRST_TEXT + texts.size() - 1;
             }
 
             @Override
             public byte[] get(long reference) {
-                return reference < 0 ? texts.get((int) -reference - 1) : below.get(reference);
+                byte[] value =
+                        reference < FIRST_TEXT ? below.get(reference) : texts.get((int) (reference - FIRST_TEXT));
+                spend(value.length / BYTES_PER_WORK);
+                return value;
             }
 
             @Override
@@ -75,9 +107,12 @@ public final class Rehearsal implements TableSource {
         private final Rows<R> below;
 
         /** The words of each written row; empty for a removed one. */
-        private final Map<Key, Optional<long[]>> changed = new HashMap<>();
+        private final Map<Key, Optional<long[]>> changed = new LinkedHashMap<>();
 
         private long added;
+
+        /** Null until it is asked for. */
+        private List<Key> uncommitted;
 
         Layer(RowType<R> type, Rows<R> below) {
             this.type = type;
@@ -86,6 +121,7 @@ public final class Rehearsal implements TableSource {
 
         @Override
         public Optional<R> find(Key key) {
+            spend(1);
             return changed.containsKey(key) ? changed.get(key).map(words -> type.read(words, 0)) : below.find(key);
         }
 
@@ -127,9 +163,7 @@ public final class Rehearsal implements TableSource {
         private void write(R row, boolean isNew) {
             long[] words = new long[type.words()];
             type.write(row, words, 0);
-            int count = type.keyWords();
-            Key key = new Key(
-                    words[0], Key.word(words, 0, count, 1), Key.word(words, 0, count, 2), Key.word(words, 0, count, 3));
+            Key key = Key.ofRow(words, 0, type.keyWords());
             change(key, Optional.of(words), isNew || !contains(key) ? 1 : 0);
         }
 
@@ -145,25 +179,41 @@ public final class Rehearsal implements TableSource {
         private void change(Key key, Optional<long[]> words, int more) {
             added = (changed.isEmpty() ? 0 : added) + more;
             changed.put(key, words);
+            spend(ROW_WORK);
+            if (uncommitted != null) {
+                uncommitted.add(key);
+            }
+        }
+
+        /** The list grows with later writes. */
+        @Override
+        public List<Key> uncommitted() {
+            if (uncommitted == null) {
+                uncommitted = new ArrayList<>(below.uncommitted());
+                uncommitted.addAll(changed.keySet());
+            }
+            return uncommitted;
         }
 
         @Override
         public void change(long key, RowChange change) {
-            throw unsupported();
+            throw new Invariant("rehearsed rows cannot be changed in place");
         }
 
         @Override
         public long word(long key, int index) {
-            throw unsupported();
+            return word(Key.of(key), index, 0);
         }
 
         @Override
         public boolean seek(long key, RowCursor cursor) {
-            throw unsupported();
-        }
-
-        private Invariant unsupported() {
-            return new Invariant("rehearsed tables support no access by one-word key");
+            spend(1);
+            if (!changed.containsKey(Key.of(key))) {
+                return below.seek(key, cursor);
+            }
+            Optional<long[]> row = changed.get(Key.of(key));
+            row.ifPresent(words -> cursor.take(words, 0));
+            return row.isPresent();
         }
 
         @Override
@@ -178,7 +228,9 @@ public final class Rehearsal implements TableSource {
 
         @Override
         public void follow(RowFollower follower) {
-            below.follow(follower);
+            if (!isRunning) {
+                below.follow(follower);
+            }
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -103,6 +104,11 @@ public interface Rows<R> {
     /** Reads one word of the committed row with the number {@code row}. */
     default long wordAt(int row, int index) {
         throw new Invariant("only committed rows have numbers");
+    }
+
+    /** The keys that were written and are not committed, in that order. A key may come more than once. */
+    default List<Key> uncommitted() {
+        return List.of();
     }
 
     /** Prefetches the index slot of {@code key}. The result has no meaning. */

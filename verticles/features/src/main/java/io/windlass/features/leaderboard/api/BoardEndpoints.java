@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.resp.RunBatch;
 import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -90,7 +91,7 @@ public final class BoardEndpoints {
     /** The commands of leaderboards, and the one that gives them a precondition. */
     public static List<MessageType<Command<Leaderboards>>> commands() {
         List<MessageType<Command<Leaderboards>>> own =
-                MessageTypes.of(LeaderboardCommand.class, RevokeScores.class, KeyCommand.class);
+                MessageTypes.of(LeaderboardCommand.class, RevokeScores.class, KeyCommand.class, RunBatch.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
     }
 

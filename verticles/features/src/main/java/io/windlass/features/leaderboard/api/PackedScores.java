@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.ReportEvent;
 import io.windlass.features.leaderboard.core.ReportScore;
 import io.windlass.features.leaderboard.core.Scored;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Answer;
@@ -80,7 +81,8 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     @Override
     public Optional<Event<Leaderboards>> usual(Leaderboards state, int index, Moment moment) {
         return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
-                        && good.value().decide(state, moment) instanceof Outcome.Logged<Leaderboards> logged
+                        && KeyCommand.decide(good.value(), state, moment) instanceof Outcome.Logged<Leaderboards> logged
+                        && logged.events().size() == 1
                 ? Optional.of(logged.events().get(0))
                 : Optional.empty();
     }

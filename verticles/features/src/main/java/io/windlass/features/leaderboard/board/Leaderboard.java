@@ -59,6 +59,9 @@ public record Leaderboard(
     /** A deleted leaderboard had the same id. */
     public static final int RECREATED = 4;
 
+    /** It was opened with the right to operate, and not by its first score. Format 4 sets this. */
+    private static final int CLAIMED = 64;
+
     public static final RowType<Leaderboard> ROWS = new Layout();
 
     /**
@@ -157,6 +160,24 @@ public record Leaderboard(
     /** Whether the lowest score wins. */
     public boolean isAscending() {
         return (flags & ASCENDING) != 0;
+    }
+
+    public Leaderboard claimed() {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                season,
+                endsAtNanos,
+                resetReference,
+                revokedAt,
+                flags | CLAIMED);
+    }
+
+    public boolean isClaimed() {
+        return (flags & CLAIMED) != 0;
     }
 
     public boolean isDeleted() {

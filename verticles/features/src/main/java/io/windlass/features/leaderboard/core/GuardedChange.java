@@ -24,7 +24,7 @@ import java.util.OptionalInt;
  * @param expected members of the same leaderboard
  */
 @Message(value = 0x0208, format = 2)
-public record GuardedChange(MemberChange change, List<Expected> expected) implements LeaderboardCommand {
+public record GuardedChange(MemberChange change, List<Expected> expected) implements LeaderboardCommand, BoardRemoval {
     /**
      * The expected score of a member.
      *
@@ -87,5 +87,10 @@ public record GuardedChange(MemberChange change, List<Expected> expected) implem
     public static GuardedChange read(Source source) {
         MemberChange change = source.u16() == PutScores.NUMBER ? PutScores.read(source) : RemoveMembers.read(source);
         return new GuardedChange(change, source.list(source.u32(), item -> Expected.read(item, change)));
+    }
+
+    @Override
+    public String key() {
+        return change.leaderboard();
     }
 }

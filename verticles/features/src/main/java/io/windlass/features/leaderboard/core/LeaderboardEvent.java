@@ -5,6 +5,7 @@ import io.windlass.kernel.rule.Event;
 /** The events of leaderboards. Numbers 0x0281 to 0x02FF, never reused. */
 public sealed interface LeaderboardEvent extends Event<Leaderboards>
         permits LeaderboardOpened,
+                LeaderboardClaimed,
                 ScoreEvent,
                 MembersRemoved,
                 MembersPurged,

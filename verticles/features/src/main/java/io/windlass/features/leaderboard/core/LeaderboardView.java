@@ -345,7 +345,7 @@ public final class LeaderboardView implements RowFollower {
                 profiles.isEmpty() ? Profile.NONE : profiles.of(leaderboard, member(row)));
     }
 
-    private Id128 member(int row) {
+    Id128 member(int row) {
         return new Id128(scores.wordAt(row, 0), scores.wordAt(row, 1));
     }
 
@@ -366,7 +366,7 @@ public final class LeaderboardView implements RowFollower {
         return state.text(Score.userReference(scores.wordAt(row, Score.OWNERS)));
     }
 
-    private Ranking ranking(long season) {
+    Ranking ranking(long season) {
         while (rankings.size() <= season) {
             rankings.add(new Ranking(order));
         }

@@ -31,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** The leaderboards of one partition. */
 public final class Leaderboards {
@@ -75,13 +74,15 @@ public final class Leaderboards {
     private final Profiles profiles;
     private final Winners winners;
     private final Keyspace keys;
+    private final Drafts drafts;
 
     /**
      * Creates the state over the tables of {@code source}.
      *
      * @param sets the external ranking engine, or {@link SortedSets#NONE}
+     * @param committed the state of the committed rows, if these are others
      */
-    public Leaderboards(TableSource source, SortedSets sets) {
+    public Leaderboards(TableSource source, SortedSets sets, Optional<Leaderboards> committed) {
         this.sets = sets;
         this.leaderboards = source.rows(Leaderboard.ROWS);
         this.finder = new Leaderboard.Finder(source.rows(NAMES), leaderboards);
@@ -97,7 +98,8 @@ public final class Leaderboards {
         this.remains = new Remains(this, source);
         this.profiles = new Profiles(source);
         this.winners = new Winners(this, source);
-        this.keys = new Keyspace(source);
+        this.keys = new Keyspace(source, committed.map(Leaderboards::keys));
+        this.drafts = new Drafts(this, source, committed.orElse(this));
         leaderboards.follow(ends);
         leaderboards.follow(byName);
         closedSeasons.follow(closed);
@@ -188,13 +190,8 @@ public final class Leaderboards {
         return leaderboards.count();
     }
 
-    /** Counts a tenant's non-empty leaderboards that this partition ranks alone. */
-    public long countWithMembers(int tenant) {
-        return LongStream.rangeClosed(1, leaderboards.count())
-                .mapToObj(this::leaderboard)
-                .filter(one -> one.tenant() == tenant && one.rules().isRankedHere())
-                .filter(one -> !one.isDeleted() && view.size(one) > 0)
-                .count();
+    public Drafts drafts() {
+        return drafts;
     }
 
     public Season season(long number) {

@@ -238,6 +238,18 @@ public final class Lifecycle {
         return state.leaderboard(number);
     }
 
+    void claim(Id128 name) {
+        leaderboards.put(state.find(name).orElseThrow().claimed());
+    }
+
+    /** Whether a leaderboard has nothing but scores: no settings and no past seasons. */
+    public boolean isPlain(Leaderboard board) {
+        return board.rules().equals(Leaderboard.Rules.USUAL)
+                && !board.isAscending()
+                && board.endsAtNanos() == Leaderboard.NEVER
+                && state.season(board.season()).ordinal() == 1;
+    }
+
     void setZone(Leaderboard row, String zone) {
         if (!zone.equals(Cron.UTC)) {
             zones.put(new Zone(row.number(), zone));

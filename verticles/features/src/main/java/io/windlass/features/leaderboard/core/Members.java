@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,7 @@ import java.util.OptionalInt;
  * The members of a leaderboard. As in Redis, a missing leaderboard reads as an empty one, and the
  * highest score has index 0 even where the lowest wins.
  *
- * @param state the committed rows
+ * @param state the committed rows, or a draft
  * @param leaderboard the leaderboard, if it exists
  */
 public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
@@ -32,10 +33,27 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
     }
 
     public int size() {
-        return leaderboard.map(state.view()::size).orElse(0);
+        return isDraft() ? draft().size() : leaderboard.map(state.view()::size).orElse(0);
     }
 
-    /** A token for {@code WATCH} that changes whenever the members do. */
+    private boolean isDraft() {
+        return leaderboard.isPresent() && state.drafts().isDraft();
+    }
+
+    private DraftRanking draft() {
+        return state.drafts().ranking(leaderboard.orElseThrow());
+    }
+
+    /** Whether the leaderboard was opened or changed with the right to operate, which removals then need too. */
+    public boolean isOwned() {
+        return leaderboard
+                .filter(row -> row.isClaimed()
+                        || !state.lifecycle().isPlain(row)
+                        || !state.lifecycle().zoneOf(row).equals(Cron.UTC))
+                .isPresent();
+    }
+
+    /** A token for the {@code WATCH} of format 3 that changes whenever the members do. */
     public String version() {
         return leaderboard
                 .filter(there -> state.view().changes(there) > 0)
@@ -45,10 +63,23 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** A player's zero-based index, highest score first. */
     public OptionalInt place(Id128 player) {
-        OptionalInt place = leaderboard.isEmpty()
-                ? OptionalInt.empty()
-                : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
+        OptionalInt place =
+                leaderboard.isEmpty() ? OptionalInt.empty() : placeByRank(member(leaderboard.get(), player));
         return place.isPresent() && isAscending() ? OptionalInt.of(size() - 1 - place.getAsInt()) : place;
+    }
+
+    private OptionalInt placeByRank(Id128 member) {
+        return isDraft()
+                ? state.score(member).stream().mapToInt(draft()::place).findAny()
+                : state.view().place(leaderboard.orElseThrow(), member);
+    }
+
+    private List<Entry> readByRank(int from, int count) {
+        return isDraft()
+                ? draft().read(from, count)
+                : leaderboard
+                        .map(there -> state.view().read(there, from, count))
+                        .orElse(List.of());
     }
 
     private boolean isAscending() {
@@ -68,6 +99,11 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** Counts the members with a higher score than {@code score}. */
     public int above(long score) {
+        if (isDraft()) {
+            return isAscending()
+                    ? size() - draft().count(row -> row.points().first() <= score)
+                    : draft().count(row -> row.points().first() > score);
+        }
         return leaderboard
                 .map(there -> there.isAscending()
                         ? size() - state.view().from(there, score)
@@ -83,13 +119,11 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
     /** Returns up to {@code count} entries, starting at index {@code from}. */
     public List<Entry> read(int from, int count) {
         if (!isAscending()) {
-            return leaderboard
-                    .map(there -> state.view().read(there, from, count))
-                    .orElse(List.of());
+            return readByRank(from, count);
         }
         int end = Math.max(0, size() - from);
         int start = Math.max(0, end - count);
-        List<Entry> entries = new ArrayList<>(state.view().read(leaderboard.get(), start, end - start));
+        List<Entry> entries = new ArrayList<>(readByRank(start, end - start));
         Collections.reverse(entries);
         return entries;
     }

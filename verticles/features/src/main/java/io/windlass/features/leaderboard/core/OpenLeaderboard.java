@@ -3,6 +3,8 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -11,6 +13,7 @@ import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,7 +35,20 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        return decide(state, false, Cron.UTC, LeaderboardOpened::new);
+        Outcome<Leaderboards> outcome = decide(state, false, Cron.UTC, LeaderboardOpened::new);
+        if (!rules.isRankedHere()) {
+            return outcome;
+        }
+        Optional<Answer> existing = outcome instanceof Outcome.Answered<Leaderboards> answered
+                ? Optional.of(answered.answer())
+                : Optional.empty();
+        boolean isClaim = existing.isEmpty()
+                || (existing.get() instanceof Answer.Accepted
+                        && !new Members(state, state.find(BoardKeys.name(tenant, id))).isOwned());
+        return isClaim
+                ? new Outcome.Logged<>(
+                        List.of(new LeaderboardClaimed(this)), List.of(new LeaderboardOpened(this)), existing)
+                : outcome;
     }
 
     /** Decides with the settings that format 3 added; {@code event} takes the numbered command. */
@@ -56,6 +72,13 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
                     ? Outcome.answered(Answer.done(BoardAnswers.Settings.of(state, existing.get())))
                     : Outcome.answered(
                             Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write));
+        }
+        if (spread == 0
+                && state.keys()
+                        .find(BoardKeys.name(tenant, id))
+                        .filter(KeyRow::isHash)
+                        .isPresent()) {
+            return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
         return state.hasRoomForSeason()
                 ? Outcome.logged(event.apply(spread == NEXT ? numbered(next) : this))

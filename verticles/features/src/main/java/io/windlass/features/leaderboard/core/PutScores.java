@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets scores like Redis' {@code ZADD} and {@code ZINCRBY}, ignoring the leaderboard's operator. A
+ * Sets scores like Redis' {@code ZADD} and {@code ZINCRBY}, but a best score never gets worse. A
  * missing leaderboard is opened with the default rules.
  *
  * <pre>

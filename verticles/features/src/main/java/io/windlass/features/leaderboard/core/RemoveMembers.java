@@ -23,7 +23,13 @@ import java.util.Optional;
  * @param players the members to remove
  */
 @Message(value = 0x0205, format = 1)
-public record RemoveMembers(int tenant, String leaderboard, List<Player> players) implements MemberChange, FreesSpace {
+public record RemoveMembers(int tenant, String leaderboard, List<Player> players)
+        implements MemberChange, FreesSpace, BoardRemoval {
+    @Override
+    public String key() {
+        return leaderboard;
+    }
+
     @Override
     public void write(Sink sink) {
         sink.u32(tenant).text(leaderboard).u32(players.size());

@@ -84,7 +84,10 @@ final class ScoreChanges {
         Optional<Points> had =
                 earlier < 0 ? stored : Optional.of(changes.get(earlier).after());
         ScoreReport report = new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
-        Optional<Points> after = report.after(Operator.SET, false, had);
+        Optional<Points> after =
+                leaderboard.isPresent() && leaderboard.get().rules().operator() == Operator.BEST
+                        ? report.after(Operator.BEST, leaderboard.get().isAscending(), had)
+                        : report.after(Operator.SET, false, had);
         if (after.isEmpty()) {
             return false;
         }

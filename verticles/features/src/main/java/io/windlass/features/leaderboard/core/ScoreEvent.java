@@ -1,8 +1,10 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.score.Held;
+import java.util.Optional;
 
 /** An event that changes scores and links to each affected player's previous score event. */
 public sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
@@ -11,4 +13,7 @@ public sealed interface ScoreEvent extends LeaderboardEvent permits Scored, Scor
 
     /** Whether it has changed the score of a player in the season of {@code board}. */
     boolean concerns(Leaderboard board, Player player);
+
+    /** The name of its leaderboard, unless the event shows that this had members before. */
+    Optional<Id128> entered(Leaderboards state);
 }

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.score.Held;
@@ -142,5 +143,13 @@ public record Scored(
     @Override
     public boolean concerns(Leaderboard board, Player player) {
         return member.equals(board.member(player));
+    }
+
+    @Override
+    public Optional<Id128> entered(Leaderboards state) {
+        return Optional.of(leaderboard)
+                .filter(any -> before.isNothing())
+                .map(state::leaderboard)
+                .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)));
     }
 }

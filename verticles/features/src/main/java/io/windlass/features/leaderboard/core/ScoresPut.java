@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
@@ -85,5 +86,10 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     @Override
     public boolean concerns(Leaderboard board, Player player) {
         return season == board.season() && changes.stream().map(this::player).anyMatch(player::equals);
+    }
+
+    @Override
+    public Optional<Id128> entered(Leaderboards state) {
+        return changes.get(0).before().isNothing() ? Optional.of(cause.name()) : Optional.empty();
     }
 }

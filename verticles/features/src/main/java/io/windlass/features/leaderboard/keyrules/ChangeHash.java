@@ -2,8 +2,6 @@ package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
-import io.windlass.features.leaderboard.board.Leaderboard;
-import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.HashField;
@@ -86,15 +84,10 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
             return Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
         }
         Optional<KeyRow> hash = state.keys().hash(name(), moment);
-        Optional<Leaderboard> board = hash.isPresent() ? Optional.empty() : state.find(name());
-        if (board.isPresent() && !state.keys().hasLeaderboardExpired(name(), moment)) {
-            return Outcome.refused(KeyRejection.WRONG_TYPE);
-        }
+
         Outcome<Leaderboards> outcome = decide(
                 field -> hash.flatMap(row -> state.keys().field(row.contents().hash(), field)));
-        return board.isPresent() && outcome instanceof Outcome.Logged<Leaderboards> logged
-                ? logged.behind(LeaderboardCommand.deletion(board.get(), key))
-                : outcome;
+        return KeyCommand.asHash(state, name(), moment, outcome);
     }
 
     private Outcome<Leaderboards> decide(Function<String, Optional<HashField>> fields) {

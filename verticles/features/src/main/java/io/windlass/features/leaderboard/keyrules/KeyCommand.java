@@ -3,8 +3,12 @@ package io.windlass.features.leaderboard.keyrules;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.BoardRemoval;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Members;
+import io.windlass.features.leaderboard.core.ScoreEvent;
 import io.windlass.features.leaderboard.keyspace.HashField;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
@@ -37,6 +41,44 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
     /** An integer reply. */
     static Answer number(long value) {
         return Answer.done(out -> out.number("count", value));
+    }
+
+    /** Decides any command of leaderboards. The first score of an emptied one ends its old expiry. */
+    static Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards state, Moment moment) {
+        Outcome<Leaderboards> outcome = command.decide(state, moment);
+        if (state.keys().isEmpty()
+                || !(outcome instanceof Outcome.Logged<Leaderboards> logged)
+                || logged.answer().isPresent()
+                || !(logged.events().get(logged.events().size() - 1) instanceof ScoreEvent score)) {
+            return outcome;
+        }
+        return score.entered(state)
+                .flatMap(state.keys()::find)
+                .filter(row -> !row.isHash() && !row.hasExpired(moment))
+                .filter(row ->
+                        state.find(row.name()).filter(state.drafts()::isEmpty).isPresent())
+                .map(row -> logged.preferablyWith(
+                        new KeyEvent.RedisExpirySet(KeyRow.NEVER, SetExpiry.never(row.tenant(), row.id()))))
+                .orElse(logged);
+    }
+
+    /** Lets the {@code outcome} of a hash take a name, and deletes an emptied or expired sorted set that has it. */
+    static Outcome<Leaderboards> asHash(Leaderboards state, Id128 name, Moment moment, Outcome<Leaderboards> outcome) {
+        Optional<Leaderboard> board = state.keys().hash(name, moment).isPresent() ? Optional.empty() : state.find(name);
+        if (board.isEmpty()) {
+            return outcome;
+        }
+        Members members = Members.of(state, name, moment);
+        if (!members.isRankedHere()
+                || (members.leaderboard().isPresent() && !state.drafts().isEmpty(board.get()))) {
+            return Outcome.refused(KeyRejection.WRONG_TYPE);
+        }
+        if (!(outcome instanceof Outcome.Logged<Leaderboards> logged)) {
+            return outcome;
+        }
+        return members.isOwned()
+                ? Outcome.refused(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT)
+                : logged.behind(LeaderboardCommand.deletion(board.get(), state.idOf(board.get())));
     }
 
     /** The due commands of leaderboards, and those that delete expired keys and free fields. */
@@ -92,7 +134,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
      * @param isExpiry whether the key stays unless it has expired
      */
     @Message(value = 0x0263, format = 3)
-    record DeleteKey(int tenant, String key, boolean isExpiry) implements KeyCommand, FreesSpace {
+    record DeleteKey(int tenant, String key, boolean isExpiry) implements KeyCommand, BoardRemoval, FreesSpace {
         private static final int DUE_MAX = 1_000;
 
         @Override
@@ -125,7 +167,11 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
                                     .hash(BoardKeys.name(tenant, newKey), moment)
                                     .isPresent()
                     ? Outcome.answered(number(0))
-                    : Outcome.logged(new KeyEvent.HashRenamed(this));
+                    : asHash(
+                            state,
+                            BoardKeys.name(tenant, newKey),
+                            moment,
+                            Outcome.logged(new KeyEvent.HashRenamed(this)));
         }
     }
 

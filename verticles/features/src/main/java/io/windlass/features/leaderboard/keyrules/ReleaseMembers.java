@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Removes members that were copied to another partition. A member whose score has changed since
- * then stays, so that no acknowledged write is lost.
+ * then stays, so that no acknowledged write is lost. Only nodes of format 3 send it.
  *
  * @param copied at most {@link ReplaceMembers#MEMBERS_MAX} members, with the scores of the copy
  */

@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One atomic step of replacing the members of a leaderboard. It logs the events of the single
- * commands, so readers of the log need to know nothing else.
+ * One step of replacing the members of a leaderboard. Only nodes of format 3 send it.
  *
  * @param removed the members that the leaderboard loses
  * @param added the members that it gets, none of which is removed

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.keyrules;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.BoardRemoval;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
@@ -14,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Sets or removes the time at which a key is deleted. The sender has checked that a leaderboard has
- * members, because rules cannot count them.
+ * members.
  *
  * @param millis a duration, a time since 1970, or {@link KeyRow#NEVER}
  * @param isRelative whether {@code millis} counts from the time of the log
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 @Message(value = 0x0261, format = 3)
 public record SetExpiry(int tenant, String key, long millis, boolean isRelative, int conditions)
-        implements KeyCommand, FreesSpace {
+        implements KeyCommand, FreesSpace, BoardRemoval {
     /** {@code NX}: only a key that does not expire. */
     public static final int IF_LASTING = 1;
 
@@ -51,17 +52,9 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
         if (isMissing || !isWanted(row.map(KeyRow::expiresAtMillis).orElse(KeyRow.NEVER), after)) {
             return Outcome.answered(KeyCommand.number(0));
         }
-        return row.isPresent() || isPlain(state, board.orElseThrow())
+        return row.isPresent() || state.lifecycle().isPlain(board.orElseThrow())
                 ? Outcome.logged(new KeyEvent.RedisExpirySet(after, this))
                 : Outcome.refused(KeyRejection.LEADERBOARD_CANNOT_EXPIRE);
-    }
-
-    /** Whether a leaderboard has nothing but scores, so that the right to score may delete it. */
-    public static boolean isPlain(Leaderboards state, Leaderboard board) {
-        return board.rules().equals(Leaderboard.Rules.USUAL)
-                && !board.isAscending()
-                && board.endsAtNanos() == Leaderboard.NEVER
-                && state.season(board.season()).ordinal() == 1;
     }
 
     private boolean isWanted(long before, long after) {

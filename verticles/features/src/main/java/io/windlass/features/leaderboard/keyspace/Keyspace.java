@@ -6,12 +6,15 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.archive.GroupIndex;
+import io.windlass.kernel.record.archive.RehearsedIndex;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.Rehearsal;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +33,16 @@ public final class Keyspace {
     private final GroupIndex<KeyRow> byExpiry;
     private final GroupIndex<HashField> fieldsByHash;
     private final SortedRecords<DeletedHash> oldestDeleted;
-    private final HashCounts counts = new HashCounts();
+    private final KeyChanges changes = new KeyChanges();
+    private final Optional<Keyspace> committed;
+    private final RowOrder<KeyRow> hashOrder;
+    private final RowOrder<KeyRow> expiryOrder;
+    private final RowOrder<HashField> fieldOrder;
+
+    /** An index of the committed rows, or of those of a draft. */
+    private interface RowOrder<R> {
+        List<R> between(long group, long from, long to, int limit);
+    }
 
     /** A deleted hash, and the number of its fields that still take memory. */
     public record DeletedHash(long hash, long size) {
@@ -38,8 +50,9 @@ public final class Keyspace {
                 RecordTable.of("redis-deleted-hashes", Long.class, DeletedHash.class);
     }
 
-    /** Creates the state over the tables of {@code source}. */
-    public Keyspace(TableSource source) {
+    /** Creates the state over the tables of {@code source}; a draft needs the {@code committed} one. */
+    public Keyspace(TableSource source, Optional<Keyspace> committed) {
+        this.committed = committed;
         keys = KeyRow.ROWS.in(source);
         fields = HashField.ROWS.in(source);
         deleted = DeletedHash.ROWS.in(source);
@@ -48,7 +61,28 @@ public final class Keyspace {
                 keys, row -> row.expiresAtMillis() == KeyRow.NEVER ? GroupIndex.NONE : 0, KeyRow::expiresAtMillis);
         fieldsByHash = new GroupIndex<>(fields, field -> field.id().hash(), HashField::order);
         oldestDeleted = deleted.sortedBy(DeletedHash::hash);
-        keys.follow(counts);
+        keys.follow(changes);
+        Keyspace indexed = committed.orElse(this);
+        hashOrder = order(indexed.hashesByTenant, keys, source);
+        expiryOrder = order(indexed.byExpiry, keys, source);
+        fieldOrder = order(indexed.fieldsByHash, fields, source);
+    }
+
+    private static <K, R> RowOrder<R> order(GroupIndex<R> index, Records<K, R> rows, TableSource source) {
+        return source instanceof Rehearsal tables ? new RehearsedIndex<>(index, rows, tables)::between : index::between;
+    }
+
+    public boolean isEmpty() {
+        return keys.count() == 0;
+    }
+
+    /** Whether a committed row of this name was written after {@code sequence}, even one that is gone. */
+    public boolean wasWrittenAfter(Id128 name, long sequence) {
+        Keyspace known = committed.orElse(this);
+        return known.find(name)
+                        .map(KeyRow::changedAt)
+                        .orElse(known.changes.gone.getOrDefault(name, known.changes.forgotten))
+                > sequence;
     }
 
     /** The tables {@code first}, and then those of keys. */
@@ -81,24 +115,26 @@ public final class Keyspace {
 
     /** Up to {@code limit} committed fields of a hash, from the order {@code from} on. */
     public List<HashField> fields(long hash, long from, int limit) {
-        return fieldsByHash.between(hash, from, Long.MAX_VALUE, limit);
+        return fieldOrder.between(hash, from, Long.MAX_VALUE, limit);
     }
 
     /**
      * Up to {@code limit} committed hashes of a tenant that were named at {@code from} or later.
      */
     public List<KeyRow> hashes(int tenant, long from, int limit) {
-        return hashesByTenant.between(tenant, from, Long.MAX_VALUE, limit);
+        return hashOrder.between(tenant, from, Long.MAX_VALUE, limit);
     }
 
     /** The number of a tenant's committed hashes. */
     public long countHashes(int tenant) {
-        return counts.byTenant.getOrDefault(tenant, 0L);
+        return committed.isPresent()
+                ? hashes(tenant, 0, Integer.MAX_VALUE).size()
+                : changes.byTenant.getOrDefault(tenant, 0L);
     }
 
     /** Up to {@code limit} committed keys that have expired at {@code nowMillis}. */
     public List<KeyRow> expired(long nowMillis, int limit) {
-        return byExpiry.between(0, Long.MIN_VALUE, nowMillis, limit);
+        return expiryOrder.between(0, Long.MIN_VALUE, nowMillis, limit);
     }
 
     /** The same, and the next expiry is a deadline. */
@@ -180,19 +216,29 @@ public final class Keyspace {
         }
     }
 
-    private static final class HashCounts implements RecordFollower<KeyRow> {
+    /** Counts hashes, and remembers the last change of the most recently deleted keys. */
+    private static final class KeyChanges implements RecordFollower<KeyRow> {
         private static final int ENTRY_BYTES = 64;
+        private static final int GONE_MAX = 1_000;
 
         private final Map<Integer, Long> byTenant = new HashMap<>();
+        private final Map<Id128, Long> gone = new LinkedHashMap<>();
+        private long forgotten;
 
         @Override
         public void leaves(int row, KeyRow key) {
             byTenant.merge(key.tenant(), key.isHash() ? -1L : 0L, Long::sum);
+            gone.put(key.name(), key.changedAt());
+            if (gone.size() > GONE_MAX) {
+                forgotten =
+                        Math.max(forgotten, gone.remove(gone.keySet().iterator().next()));
+            }
         }
 
         @Override
         public void enters(int row, KeyRow key) {
             byTenant.merge(key.tenant(), key.isHash() ? 1L : 0L, Long::sum);
+            gone.remove(key.name());
         }
 
         @Override

@@ -38,6 +38,11 @@ public final class Ranking {
         this.all = new RankTree(this.order);
     }
 
+    /** The newest sequence at which a member got its score, also one that has left. */
+    public long newestSequence() {
+        return order.newestReachedAt << 2 >>> 2;
+    }
+
     /** The number of changes. */
     public long changes() {
         return changes;

@@ -1,7 +1,19 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.NumberWriter;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.protocol.RespBatch.Line;
+import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 
 /** Splits commands with many arguments, so that the event of each part fits into a frame. */
 final class CommandParts {
@@ -14,6 +26,57 @@ final class CommandParts {
     private static final int BYTES_MAX = 288 << 10;
 
     private CommandParts() {}
+
+    static RespCommand<Leaderboards> command(Line line) {
+        return SortedSetCommands.BY_NAME.get(line.name());
+    }
+
+    /** The steps of all parts of a line. If one part is invalid, none runs. */
+    static Step<Leaderboards, Answer> steps(int tenant, Line line, int partitions) {
+        List<Verb.Demand<Leaderboards>> parts = new ArrayList<>();
+        for (List<String> arguments : command(line).parts(line.arguments())) {
+            Read<Verb.Demand<Leaderboards>> read = command(line).read(tenant, arguments);
+            if (read instanceof Read.Bad<Verb.Demand<Leaderboards>> bad) {
+                return Plan.refuse(bad.why());
+            }
+            parts.add(((Read.Good<Verb.Demand<Leaderboards>>) read).value());
+        }
+        return Plan.each(parts, part -> steps(part, partitions)).map(CommandParts::join);
+    }
+
+    private static Step<Leaderboards, Answer> steps(Verb.Demand<Leaderboards> part, int partitions) {
+        if (part instanceof Verb.Inquiry<Leaderboards> inquiry) {
+            return Plan.ask(inquiry.route(), inquiry.question());
+        }
+        return part instanceof Verb.Intent<Leaderboards> intent
+                ? Plan.submit(intent)
+                : ((Verb.Planned<Leaderboards>) part).plan().begin(partitions);
+    }
+
+    /** Runs the steps of one item after the other. Items that end at once do not deepen the stack. */
+    static <T> Step<Leaderboards, Answer> inTurn(Iterator<T> items, Function<T, Step<Leaderboards, Answer>> steps) {
+        while (items.hasNext()) {
+            Step<Leaderboards, Answer> step = steps.apply(items.next());
+            if (!(step instanceof Plan.Done)) {
+                return step.then(() -> inTurn(items, steps));
+            }
+        }
+        return Plan.done(Plan.OK);
+    }
+
+    /** The first refusal, or else the sum of the numbers. Answers without numbers are all alike. */
+    static Answer join(List<Answer> answers) {
+        List<Long> numbers = new ArrayList<>();
+        for (Answer answer : answers) {
+            if (answers.size() == 1 || !(answer instanceof Answer.Accepted accepted)) {
+                return answer;
+            }
+            accepted.document().write((NumberWriter) (name, value) -> numbers.add(value));
+        }
+        return numbers.isEmpty()
+                ? answers.get(0)
+                : KeyCommand.number(numbers.stream().mapToLong(number -> number).sum());
+    }
 
     /** Returns one part per argument. */
     static List<List<String>> ofKeys(List<String> arguments) {

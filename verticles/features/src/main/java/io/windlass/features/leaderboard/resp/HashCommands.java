@@ -19,7 +19,7 @@ final class HashCommands {
     static final int FIELD_BYTES_MAX = 1_024;
 
     /** A byte above 127 takes two in a row, whose texts have at most 65,535. */
-    private static final int VALUE_BYTES_MAX = 32_767;
+    static final int VALUE_BYTES_MAX = 32_767;
 
     private static final String PAIRS = "key field value [field value ...]";
 

@@ -33,8 +33,9 @@ final class KeyCommands {
                     "key",
                     "players",
                     (words, key) -> partitions -> key.read()
-                            .then(found ->
-                                    found.expires() ? key.submit(SetExpiry.never(key.tenant(), key.key())) : done(0))),
+                            .then(found -> found.exists() && found.expires()
+                                    ? key.submit(SetExpiry.never(key.tenant(), key.key()))
+                                    : done(0))),
             timeLeft("TTL", SECOND),
             timeLeft("PTTL", 1),
             rename("RENAME", false, "chess chess:old"),

@@ -5,7 +5,6 @@ import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
-import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -24,15 +23,15 @@ import java.util.function.Consumer;
  * @param expiresAtMillis {@link KeyRow#NEVER}, or its expiry, which for a leaderboard may have
  *     passed
  * @param size the number of members of a sorted set
- * @param mayExpire false for a leaderboard with settings or seasons
+ * @param isUnowned see {@link Members#isOwned}
  * @param members those of a sorted set, the highest score first, if they were asked for
  */
-record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, List<ReplaceMembers.Member> members) {
+record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, List<ReplaceMembers.Member> members) {
     static final String NONE = "none";
     static final String ZSET = "zset";
     static final String HASH = "hash";
 
-    /** The limit of the members that one command reads from its sources, and its destination. */
+    /** The limit of the members that one command reads from its sources. */
     static final int MEMBERS_MAX = 100_000;
 
     static final int NO_MEMBERS = -1;
@@ -40,8 +39,8 @@ record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, 
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
 
-    private static final Answer TOO_MANY = RedisArguments.refusal(
-            "the command reads at most " + MEMBERS_MAX + " members of its sources, and replaces at most as many");
+    private static final Answer TOO_MANY =
+            RedisArguments.refusal("the command reads at most " + MEMBERS_MAX + " members of its sources");
 
     static String typeOf(Leaderboards state, Id128 name, Moment now) {
         if (state.keys().hash(name, now).isPresent()) {
@@ -63,10 +62,8 @@ record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, 
     }
 
     /** The step that reserves memory for the members that a plan will read, or refuses them. */
-    static Step<Leaderboards, Answer> reserve(long ofSources, KeyState destination) {
-        return Math.max(ofSources, destination.size) > MEMBERS_MAX
-                ? Plan.done(TOO_MANY)
-                : Plan.reserve((ofSources + destination.size) * MEMBER_BYTES);
+    static Step<Leaderboards, Answer> reserve(long members) {
+        return members > MEMBERS_MAX ? Plan.done(TOO_MANY) : Plan.reserve(members * MEMBER_BYTES);
     }
 
     /** Reads a key with up to {@code limit} members, or with those {@code among} some names. */
@@ -85,11 +82,11 @@ record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, 
                     .filter(row -> !row.isHash() || !row.hasExpired(now))
                     .map(KeyRow::expiresAtMillis)
                     .orElse(KeyRow.NEVER);
-            boolean mayExpire = members.leaderboard()
-                    .map(row -> SetExpiry.isPlain(state, row))
-                    .orElse(true);
+
             return Lookup.done(
-                    found, new KeyState(typeOf(state, name, now), expiry, members.size(), mayExpire, wanted(members)));
+                    found,
+                    new KeyState(
+                            typeOf(state, name, now), expiry, members.size(), !members.isOwned(), wanted(members)));
         }
 
         private List<ReplaceMembers.Member> wanted(Members members) {

@@ -1,22 +1,32 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
-import io.windlass.features.leaderboard.keyrules.SetExpiry;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.protocol.RespBatch;
+import io.windlass.kernel.protocol.RespBatch.Line;
+import io.windlass.kernel.protocol.RespBatch.WatchedKey;
+import io.windlass.kernel.rule.Command;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The steps that plans take on one key of a tenant. */
 record KeySteps(int tenant, String key) {
+    /** A larger sorted set is deleted and opened again, since that takes no time. */
+    private static final int EMPTIED_MAX = 10_000;
+
     /** Reads the key without its members. */
     Step<Leaderboards, KeyState> read() {
         return read(KeyState.NO_MEMBERS);
@@ -36,7 +46,7 @@ record KeySteps(int tenant, String key) {
         return read(KeyState.NO_MEMBERS, Optional.of(names));
     }
 
-    Step<Leaderboards, Answer> submit(KeyCommand command) {
+    Step<Leaderboards, Answer> submit(Command<Leaderboards> command) {
         return Plan.submit(Route.of(tenant, key), command);
     }
 
@@ -49,43 +59,38 @@ record KeySteps(int tenant, String key) {
         if (found.isHash() || found.expires()) {
             return submit(new KeyCommand.DeleteKey(tenant, key, false)).map(success -> answer);
         }
+        if (found.isUnowned() && found.size() > EMPTIED_MAX) {
+            OpenLeaderboard opening = new OpenLeaderboard(tenant, Leaderboard.Rules.USUAL, 0, key, "");
+            return submit(new BoardCommand.DeleteLeaderboard(tenant, key, 0))
+                    .then(() -> submit(new BoardCommand.CreateLeaderboard(opening, false, Cron.UTC)))
+                    .map(success -> answer);
+        }
         RangeRemoval.Range all = new RangeRemoval.Between(0, Integer.MAX_VALUE);
         return found.exists()
                 ? new RangeRemoval(tenant, key, RangeRemoval.Order.HIGHEST_FIRST, all, removed -> answer).begin(1)
                 : Plan.done(answer);
     }
 
-    /**
-     * Makes the key a sorted set of {@code members} without an expiry. The old members leave while
-     * the new ones arrive, so readers never find the key empty in between.
-     *
-     * @param source the key from which the members move, if they do
-     */
-    Step<Leaderboards, Answer> replace(KeyState found, List<ReplaceMembers.Member> members, Optional<String> source) {
-        Set<String> staying = members.stream().map(ReplaceMembers.Member::name).collect(Collectors.toSet());
-        List<String> leaving = found.members().stream()
-                .map(ReplaceMembers.Member::name)
-                .filter(name -> !staying.contains(name))
-                .toList();
-        Supplier<Step<Leaderboards, Answer>> write =
-                () -> write(new ReplaceMembers(tenant, key, leaving, members, source), 0);
-        if (found.isHash()) {
-            return submit(new KeyCommand.DeleteKey(tenant, key, false)).then(write);
-        }
-        return found.expires() ? submit(SetExpiry.never(tenant, key)).then(write) : write.get();
+    Step<Leaderboards, WatchedKey> watch() {
+        return Plan.read(Route.of(tenant, key), new ReadVersion(tenant, key));
     }
 
-    private Step<Leaderboards, Answer> write(ReplaceMembers all, int from) {
-        if (from >= Math.max(all.removed().size(), all.added().size())) {
-            return Plan.done(Plan.OK);
+    /** Makes the key a sorted set of {@code members} without an expiry, and runs {@code more} in the same step. */
+    Step<Leaderboards, Answer> replace(List<ReplaceMembers.Member> members, List<WatchedKey> watches, List<Line> more) {
+        List<Line> lines = new ArrayList<>(List.of(line("DEL", Stream.of())));
+        if (!members.isEmpty()) {
+            lines.add(line("ZADD", members.stream().flatMap(one -> Stream.of(Long.toString(one.score()), one.name()))));
         }
-        return submit(new ReplaceMembers(tenant, key, part(all.removed(), from), part(all.added(), from), all.source()))
-                .then(() -> write(all, from + ReplaceMembers.MEMBERS_MAX));
+        lines.addAll(more);
+        return submit(new RunBatch(new RespBatch(tenant, List.of(), watches, lines)));
     }
 
-    /** The elements of one step, beginning at {@code from}. */
-    static <T> List<T> part(List<T> all, int from) {
-        int end = Math.min(all.size(), from + ReplaceMembers.MEMBERS_MAX);
-        return List.copyOf(all.subList(Math.min(from, end), end));
+    /** A command on this key. */
+    Line line(String name, Stream<String> rest) {
+        return new Line(
+                name,
+                Stream.concat(Stream.of(key), rest)
+                        .map(word -> new String(word.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
+                        .toList());
     }
 }

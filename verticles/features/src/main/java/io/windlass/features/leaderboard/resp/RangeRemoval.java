@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Removes the members in a range of ranks or scores. Rules cannot read ranks, so each step looks up
- * at most {@link #STEP} members in the committed ranking and removes them if their scores are
- * unchanged. Used by one request, on one thread at a time.
+ * Removes the members in a range of ranks or scores. Each step looks up at most {@link #STEP} members, and
+ * removes them if their scores are unchanged, as they always are in a {@link BatchDraft}.
+ * Used by one request, on one thread at a time.
  */
 final class RangeRemoval implements Plan<Leaderboards> {
     private static final int STEP = 1_000;
@@ -36,7 +36,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
     /** The retry limit of a step whose members other clients have changed. */
     private static final int RETRIES_MAX = 1_000;
 
-    private static final Unavailable CONTENDED =
+    static final Unavailable CONTENDED =
             new Unavailable(Unavailable.Reason.OVERLOADED, "other clients change these members too often: try again");
 
     private final int tenant;

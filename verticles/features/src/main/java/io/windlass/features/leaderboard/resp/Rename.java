@@ -2,27 +2,21 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
-import io.windlass.features.leaderboard.keyrules.ReleaseMembers;
-import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
-import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.protocol.RespBatch.Line;
+import io.windlass.kernel.protocol.RespBatch.WatchedKey;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Serves {@code RENAME} and {@code RENAMENX}. A hash changes its name. The rows of members depend
- * on the name, so a sorted set is copied. Its source loses no member before the destination has
- * them all: a plan that ends early leaves one key complete.
+ * on the name, so a sorted set is copied.
  */
 record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards> {
-    /** Replaces errors that invite a retry, which would keep only the rest of the source. */
-    private static final Answer UNFINISHED =
-            RedisArguments.refusal("the destination has all members, but the source may still have some:"
-                    + " delete the source, and do not rename it again");
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
@@ -42,7 +36,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         if (from.equals(to)) {
             return done();
         }
-        if (source.isHash() && !isLocal) {
+        if (!isLocal) {
             return Plan.refuse(KeyRejection.CROSS_SLOT);
         }
         if (source.isHash()) {
@@ -51,45 +45,18 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
                     isNewOnly ? to.submit(rename) : to.submit(rename).then(this::done);
             return target.isHash() ? step : to.delete(target).then(() -> step);
         }
-        if (source.expires() && !target.mayExpire()) {
-            return Plan.refuse(KeyRejection.LEADERBOARD_CANNOT_EXPIRE);
-        }
-        return KeyState.reserve(source.size(), target)
-                .then(() -> from.read(KeyState.MEMBERS_MAX))
-                .then(all -> to.read(KeyState.MEMBERS_MAX).then(old -> move(all, old, isLocal)));
+        return KeyState.reserve(source.size())
+                .then(from::watch)
+                .then(watched -> from.read(KeyState.MEMBERS_MAX).then(all -> move(all, watched)));
     }
 
-    /** The source may have gone since it was measured. */
-    private Step<Leaderboards, Answer> move(KeyState source, KeyState target, boolean isLocal) {
-        if (source.members().isEmpty()) {
-            return Plan.refuse(KeyRejection.NO_SUCH_KEY);
+    private Step<Leaderboards, Answer> move(KeyState source, WatchedKey watched) {
+        List<Line> more = new ArrayList<>();
+        if (source.expires()) {
+            more.add(to.line("PEXPIREAT", Stream.of(Long.toString(source.expiresAtMillis()))));
         }
-        boolean isOneStep = isLocal && Math.max(source.size(), target.size()) <= ReplaceMembers.MEMBERS_MAX;
-        return to.replace(target, source.members(), isOneStep ? Optional.of(from.key()) : Optional.empty())
-                .then(() -> (isOneStep ? moveExpiry(source) : release(source, 0, isLocal))
-                        .recover(refusal -> Plan.refuse(UNFINISHED)));
-    }
-
-    /** Empties the source. Within a partition, each member takes its newest score along. */
-    private Step<Leaderboards, Answer> release(KeyState source, int first, boolean isLocal) {
-        List<ReplaceMembers.Member> part = KeySteps.part(source.members(), first);
-        if (part.isEmpty()) {
-            return moveExpiry(source);
-        }
-        Supplier<Step<Leaderboards, Answer>> rest = () -> release(source, first + part.size(), isLocal);
-        return isLocal
-                ? to.submit(new ReplaceMembers(to.tenant(), to.key(), List.of(), part, Optional.of(from.key())))
-                        .then(rest)
-                : from.submit(new ReleaseMembers(from.tenant(), from.key(), part))
-                        .then(rest);
-    }
-
-    private Step<Leaderboards, Answer> moveExpiry(KeyState source) {
-        return source.expires()
-                ? to.submit(new SetExpiry(to.tenant(), to.key(), source.expiresAtMillis(), false, 0))
-                        .then(() -> from.submit(SetExpiry.never(from.tenant(), from.key()))
-                                .then(this::done))
-                : done();
+        more.add(from.line("DEL", Stream.of()));
+        return to.replace(source.members(), List.of(watched), more).then(this::done);
     }
 
     private Step<Leaderboards, Answer> done() {

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.protocol.RespCommand;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class SetCombination implements Plan<Leaderboards> {
     private final List<KeySteps> sources = new ArrayList<>();
     private final List<BigDecimal> weights = new ArrayList<>();
     private final Map<String, Total> totals = new LinkedHashMap<>();
+    private final List<WatchedKey> watches = new ArrayList<>();
     private BinaryOperator<BigDecimal> aggregate = BigDecimal::add;
     private int left = KeyState.MEMBERS_MAX;
 
@@ -99,9 +101,13 @@ final class SetCombination implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
-        return Plan.each(sources, SetCombination::measure)
-                .then(sizes -> destination.read().then(found -> reserve(sizes, found)))
-                .then(() -> read(0));
+        // A destination that is a source too must not lose the scores that arrive meanwhile.
+        return Plan.each(sources.contains(destination) ? List.of(destination) : List.<KeySteps>of(), KeySteps::watch)
+                .map(watches::addAll)
+                .then(() -> Plan.each(sources, SetCombination::measure))
+                .then(this::reserve)
+                .then(() -> read(0))
+                .recover(why -> Plan.refuse(why.isStale() ? RangeRemoval.CONTENDED : why));
     }
 
     private static Step<Leaderboards, Integer> measure(KeySteps source) {
@@ -110,7 +116,7 @@ final class SetCombination implements Plan<Leaderboards> {
     }
 
     /** An intersection reads its smallest source, and looks up only those members in the others. */
-    private Step<Leaderboards, Answer> reserve(List<Integer> sizes, KeyState found) {
+    private Step<Leaderboards, Answer> reserve(List<Integer> sizes) {
         long members = sizes.stream().mapToLong(size -> size).sum();
         if (isIntersection) {
             int smallest = sizes.indexOf(Collections.min(sizes));
@@ -118,12 +124,12 @@ final class SetCombination implements Plan<Leaderboards> {
             Collections.swap(weights, 0, smallest);
             members = (long) sizes.get(smallest) * Math.max(1, sources.size() - 1);
         }
-        return KeyState.reserve(members, found);
+        return KeyState.reserve(members);
     }
 
     private Step<Leaderboards, Answer> read(int index) {
         if (index == sources.size()) {
-            return destination.read(KeyState.MEMBERS_MAX).then(this::store);
+            return store();
         }
         KeySteps source = sources.get(index);
         return (isIntersection && index > 0 ? source.readAmong(List.copyOf(totals.keySet())) : source.read(left))
@@ -142,7 +148,7 @@ final class SetCombination implements Plan<Leaderboards> {
         return read(index + 1);
     }
 
-    private Step<Leaderboards, Answer> store(KeyState found) {
+    private Step<Leaderboards, Answer> store() {
         totals.values().removeIf(total -> isIntersection && total.sources < sources.size());
         List<ReplaceMembers.Member> members = new ArrayList<>();
         for (Map.Entry<String, Total> total : totals.entrySet()) {
@@ -153,6 +159,6 @@ final class SetCombination implements Plan<Leaderboards> {
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
-        return destination.replace(found, members, Optional.empty()).map(success -> KeyCommand.number(members.size()));
+        return destination.replace(members, watches, List.of()).map(success -> KeyCommand.number(members.size()));
     }
 }

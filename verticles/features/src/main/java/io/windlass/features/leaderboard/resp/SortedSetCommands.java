@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +70,9 @@ public final class SortedSetCommands {
                                     KeyQuestions.ALL)
                             .flatMap(List::stream))
             .toList();
+
+    static final Map<String, RespCommand<Leaderboards>> BY_NAME =
+            ALL.stream().collect(Collectors.toMap(RespCommand::name, one -> one));
 
     private SortedSetCommands() {}
 
@@ -139,7 +143,9 @@ public final class SortedSetCommands {
         RedisArguments words = new RedisArguments(arguments);
         String key = words.id(LeaderboardFields.KEY);
         List<Player> players = words.oneOrMore(() -> Player.of(tenant, key, words.id(LeaderboardFields.MEMBER)));
-        return words.end(() -> new Verb.Intent<>(Route.of(tenant, key), new RemoveMembers(tenant, key, players)));
+        // As a plan it runs in a batch, which checks the right to remove.
+        return words.end(() -> new Verb.Planned<>(
+                partitions -> new KeySteps(tenant, key).submit(new RemoveMembers(tenant, key, players))));
     }
 
     private static Verb.Demand<Leaderboards> intent(PutScores command) {

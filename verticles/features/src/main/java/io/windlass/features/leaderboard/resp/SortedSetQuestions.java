@@ -85,13 +85,14 @@ final class SortedSetQuestions {
         return members.state().keys().hash(key, now).map(hash -> Answer.rejected(KeyRejection.WRONG_TYPE));
     }
 
-    /** A set that fits one reply is returned whole, in the order of Redis. */
+    /** A set that fits one reply, or is read in a transaction, is returned whole, in the order of Redis. */
     private static Function<Members, Answer> scan(RedisArguments words, Id128 leaderboard) {
         ScanOptions options = ScanOptions.read(words, false);
         return members -> {
             List<Entry> entries = new ArrayList<>();
             long next = 0;
-            if (members.size() <= Math.max(options.count(), ScanOptions.COUNT_USUAL)) {
+            if (members.state().drafts().isDraft()
+                    || members.size() <= Math.max(options.count(), ScanOptions.COUNT_USUAL)) {
                 entries.addAll(members.read(0, members.size()));
                 Collections.reverse(entries);
             } else {

@@ -12,14 +12,10 @@ import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
-import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.table.RowType;
@@ -135,26 +131,6 @@ class KeyspaceTest {
             assertTrue(keys.containsAll(List.of("h" + i, "z" + i)), keys::toString);
             assertTrue(fields.contains("f" + i), fields::toString);
         }
-    }
-
-    @Test
-    void renamingLosesNoIncrementThatComesMeanwhile() {
-        send("ZADD z " + words(1_200, i -> i + " u" + i));
-        send("ZADD old " + words(700, i -> i + " x" + i));
-        Plan<Leaderboards> plan = ((Verb.Planned<Leaderboards>) read(0, "RENAME z old")).plan();
-        CalledGroup<Leaderboards> group = new CalledGroup<>(feature, List.of(live));
-        Step<Leaderboards, Answer> step = plan.begin(1);
-        while (Plans.intent(step).isEmpty()) {
-            step = Plans.next(step, group);
-        }
-        // when the source changes after it was read
-        send("ZINCRBY z 100 u7");
-        Plans.run(step, group, group::submit);
-        live.commitAll();
-        // then
-        assertEquals("DONE {\"score\":107}", send("ZSCORE old u7"));
-        assertEquals(count(1_200), send("ZCARD old"));
-        assertEquals(count(0), send("ZCARD z"));
     }
 
     @Test

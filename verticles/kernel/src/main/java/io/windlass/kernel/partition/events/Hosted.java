@@ -20,11 +20,9 @@ import java.util.function.LongSupplier;
 public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier version) {
     static <S> Hosted<S> of(Feature<S> feature, Tables tables) {
         BitSet used = new BitSet();
+        S committed = feature.state(tables.committed(used));
         return new Hosted<>(
-                feature,
-                feature.state(tables.decided()),
-                feature.state(tables.committed(used)),
-                () -> tables.version(used));
+                feature, feature.decidedState(tables.decided(), committed), committed, () -> tables.version(used));
     }
 
     /** Casts a decoded event to this feature's type; empty if it belongs to another feature. */

@@ -112,6 +112,16 @@ public final class GroupIndex<R> implements RecordFollower<R> {
                 .orElse(Long.MAX_VALUE);
     }
 
+    /** The lowest number in memory from {@code from} on; the highest possible one if there is none. */
+    long next(long group, long from) {
+        Slot slot = slots.ceiling(new Slot(group, from, 0));
+        return slot != null && slot.group == group ? slot.order : Long.MAX_VALUE;
+    }
+
+    long groupOf(R row) {
+        return groupOf.applyAsLong(row);
+    }
+
     /** The number that a row is sorted by. */
     public long orderOf(R row) {
         return orderOf.applyAsLong(row);

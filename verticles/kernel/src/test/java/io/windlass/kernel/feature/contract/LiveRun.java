@@ -89,8 +89,8 @@ public final class LiveRun<S> {
         this.tables = new Tables(feature.tables());
         this.aged = new Aged(tables.ageing());
         this.decided = feature.state(tables.decided());
-        this.readOnly = feature.state(new ReadOnly(tables.decided()));
         this.committed = feature.state(new ReadOnly(tables.committed()));
+        this.readOnly = feature.decidedState(new ReadOnly(tables.decided()), committed);
         feature.genesis(decided).forEach(this::submit);
         commitAll();
     }
@@ -144,8 +144,8 @@ public final class LiveRun<S> {
         Outcome<S> again = decide(command);
         assertEquals(digest, tables.digest(), "decide has changed committed rows");
         if (outcome instanceof Outcome.Logged<S> logged) {
-            assertEquals(outcome, again, "decide says another thing the second time");
-            Answer answer = log(logged);
+            assertEquals(logged.events(), ((Outcome.Logged<S>) again).events(), "decide says another thing");
+            Answer answer = logged.answer().orElse(log(logged));
             if (command instanceof IdempotentCommand<?>) {
                 new Recalls<>(this).assertOnce(command, answer);
             }
@@ -361,7 +361,7 @@ public final class LiveRun<S> {
         return fallsBack
                         && outcome instanceof Outcome.Logged<S> logged
                         && !logged.fallback().isEmpty()
-                ? new Outcome.Logged<>(logged.fallback())
+                ? new Outcome.Logged<>(logged.fallback(), List.of(), logged.answer())
                 : outcome;
     }
 

@@ -69,7 +69,7 @@ final class PackedContract<S> {
         if (live.log().size() > before) {
             met.add(isUsual ? cases(kind).get(0) : "packed by an object");
             Packed<S> asObject = open(kind, caller, commands);
-            LiveRun.Entry entry = live.log().get(before);
+            LiveRun.Entry entry = live.log().get(live.log().size() - 1);
             Answer answer = live.event(entry).answer(live.decided(), entry.moment());
             asObject.answered(index, answer, false);
             assertArrayEquals(first, result(kind, asObject, index), "another result as object");

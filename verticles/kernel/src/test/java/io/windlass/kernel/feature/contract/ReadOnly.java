@@ -8,6 +8,7 @@ import io.windlass.kernel.table.RowFollower;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -78,6 +79,11 @@ record ReadOnly(TableSource source) implements TableSource {
         @Override
         public long need(Key key) {
             return rows.need(key);
+        }
+
+        @Override
+        public List<Key> uncommitted() {
+            return rows.uncommitted();
         }
 
         @Override

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackableCommand;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 
 /** The additional contract of Redis protocol commands. */
 final class RespContract {
@@ -31,7 +35,14 @@ final class RespContract {
         if (good.value() instanceof Verb.Intent<S> intent && intent.command() instanceof PackableCommand<S> packable) {
             assertFalse(packable.isOpening() || packable.isFreeing(), "a packed run is admitted as a whole");
         }
-        Answer answer = live.serve(good.value());
+        Map<Integer, RespBatch.Served> served = new TreeMap<>();
+        RespBatch batch = new RespBatch(0, List.of(""), List.of(), List.of(new RespBatch.Line(command.name(), words)));
+        boolean isBatched = good.value() instanceof Verb.Planned && command.access() != Endpoint.Scope.READ;
+        Answer answer = live.serve(
+                isBatched
+                        ? new Verb.Planned<>(feature.respPlanner().orElseThrow().serve(batch, true, served))
+                        : good.value());
+        served.values().forEach(one -> JsonText.of(one.answer()));
         JsonText.of(answer);
         assertFalse(answer instanceof Malformed, () -> command.name() + " refuses " + example);
     }
