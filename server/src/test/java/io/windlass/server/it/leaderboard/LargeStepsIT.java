@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Commands whose events take several frames of the log, on three nodes. */
 @Tag("release")
 class LargeStepsIT {
-    private static final int SIZE = 100_000;
+    private static final int SIZE = 12_000;
+    private static final String NAME = "p".repeat(200);
 
     @TempDir
     private Path directory;
@@ -51,7 +52,7 @@ class LargeStepsIT {
                 Await.until(() -> reader.send("ZADD first 1 a").startsWith(":"));
             }
             String members = IntStream.range(0, SIZE)
-                    .mapToObj(i -> " " + i + " player-" + i)
+                    .mapToObj(i -> " " + i + " " + NAME + i)
                     .collect(Collectors.joining());
 
             assertEquals(":" + SIZE, sendWhileReading(ports.get(0), "ZADD a" + members, readers));
@@ -59,8 +60,8 @@ class LargeStepsIT {
             assertEquals(":" + SIZE, sendWhileReading(ports.get(2), "ZUNIONSTORE a 1 b", readers));
             for (Redis reader : readers) {
                 assertEquals(
-                        "*2 :7 *1 $8 player-0",
-                        reader.send(List.of("WATCH a", "MULTI", "ZRANK a player-7", "ZRANGE b 0 0", "EXEC"))
+                        "*2 :7 *1 $201 " + NAME + 0,
+                        reader.send(List.of("WATCH a", "MULTI", "ZRANK a " + NAME + 7, "ZRANGE b 0 0", "EXEC"))
                                 .get(4));
                 reader.close();
             }
