@@ -65,6 +65,9 @@ public record Leaderboard(
     /** Marks the result of {@link #twin}; never stored. */
     private static final int TWIN = 256;
 
+    /** It was opened with the right to operate, and not by its first score. Format 4 sets this. */
+    private static final int CLAIMED = 64;
+
     public static final RowType<Leaderboard> ROWS = new Layout();
 
     /**
@@ -178,6 +181,24 @@ public record Leaderboard(
     /** The key of a member's name: one for all seasons, except that each copy has its own. */
     public Id128 nameKey(Id128 member) {
         return (flags & TWIN) == 0 ? member(member, season) : member;
+}
+
+    public Leaderboard claimed() {
+        return new Leaderboard(
+                number,
+                tenant,
+                rules,
+                openedAtNanos,
+                idReference,
+                season,
+                endsAtNanos,
+                resetReference,
+                revokedAt,
+                flags | CLAIMED);
+    }
+
+    public boolean isClaimed() {
+        return (flags & CLAIMED) != 0;
     }
 
     public boolean isDeleted() {
