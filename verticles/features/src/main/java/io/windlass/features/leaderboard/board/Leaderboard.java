@@ -181,7 +181,7 @@ public record Leaderboard(
     /** The key of a member's name: one for all seasons, except that each copy has its own. */
     public Id128 nameKey(Id128 member) {
         return (flags & TWIN) == 0 ? member(member, season) : member;
-}
+    }
 
     public Leaderboard claimed() {
         return new Leaderboard(
