@@ -48,6 +48,7 @@ enum BusinessField {
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
 
+    @SuppressWarnings("ImmutableEnumChecker") // List.of makes it immutable.
     private final List<String> names;
 
     /** Takes the field's names, separated by spaces, the preferred ones first. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.windlass.base.client.Await;
 import io.windlass.server.it.access.KafkaRequests;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class WireProgram implements AutoCloseable {
 
     /** Starts the transactional producers 0 and 1. */
     WireProgram(int port, String topic, Uuid id) throws IOException {
-        this.socket = new Socket("127.0.0.1", port);
+        this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
         this.topic = topic;
         this.id = id;
         for (int who = 0; who < sequences.length; who++) {

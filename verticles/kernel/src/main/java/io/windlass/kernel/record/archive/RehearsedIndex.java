@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -61,7 +62,7 @@ public final class RehearsedIndex<K, R> {
         return rows;
     }
 
-    private TreeMap<Long, Set<Key>> written(long group) {
+    private NavigableMap<Long, Set<Key>> written(long group) {
         return written.computeIfAbsent(group, any -> new TreeMap<>(Map.of(Long.MAX_VALUE, new LinkedHashSet<>())));
     }
 }
