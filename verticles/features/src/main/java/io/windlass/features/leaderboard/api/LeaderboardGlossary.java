@@ -29,7 +29,7 @@ public final class LeaderboardGlossary {
                     position: The position of the event in the log.
                     prefix: The start of the ids.
                     ranges: For partition range, the scores at which a new range begins.
-            rank: The rank, counted from 1.
+                    rank: The rank, counted from 1.
                     reason: The reason for the revocation, for the audit trail.
                     reset: The times at which a new season begins, as a cron expression; null for \
                     never.

@@ -8,14 +8,14 @@ public final class QueueGlossary {
                     counted: The number of receipts that were known.
                     crc: The CRC-32C of the value.
                     deleted: The number of dead letters that were deleted.
-            dropped: Why a message with a known id will not be read: other-content or deleted.
-            encoding: The way in which the value is written, if it is no text.
+                    dropped: Why a message with a known id will not be read: other-content or deleted.
+                    encoding: The way in which the value is written, if it is no text.
                     end_offset: The offset that the next new message will get.
                     expired: The number of receipts that came too late; their messages come again.
                     group: The name of the consumer group.
                     headers: The headers, texts by name.
                     idempotency_key: With its place in the request, the id of each message that has none.
-            key: The key; messages with the same key are in the same partition, in order.
+                    key: The key; messages with the same key are in the same partition, in order.
                     member: The id of a member of the consumer group.
                     messages: The messages in the order of their offsets.
                     next_offset: The offset to read from for the next page.
