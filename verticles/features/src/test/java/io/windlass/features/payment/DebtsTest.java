@@ -13,6 +13,7 @@ import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -192,9 +193,10 @@ class DebtsTest {
     }
 
     @Test
-    void aPaymentThatNoArchiveCouldHoldIsRefused() {
+    void aPaymentWithTheLongestIdsAndDescriptionsIsPaidAndRefunded() {
+        Shop archiving = new Shop(Shop.newFeature(PaymentSettings.Stripe.NONE, Optional.empty(), 0));
         assertHas(
-                shop.call(
+                archiving.call(
                         "POST /v1/payments",
                         "payment_id",
                         "p-1",
@@ -216,6 +218,12 @@ class DebtsTest {
                                         "description",
                                         "€".repeat(250)))
                                 .toList()),
-                "invalid-field orders");
+                "REQUIRES_ACTION");
+        archiving.call("POST /sandbox/payments/{payment_id}/pay", "payment_id", "p-1", "card", "pays");
+        for (int round = 0; round < 3; round++) {
+            archiving.book();
+            archiving.pass(Duration.ofMinutes(2));
+        }
+        assertHas(archiving.refund("p-1", "o".repeat(250) + 49, "r-1", "1"), "SUCCEEDED");
     }
 }

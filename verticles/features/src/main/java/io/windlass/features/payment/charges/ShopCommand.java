@@ -1,6 +1,5 @@
 package io.windlass.features.payment.charges;
 
-import io.windlass.base.wire.Sink;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
@@ -192,8 +191,6 @@ public sealed interface ShopCommand extends PaymentCommand {
     /** Opens a payment that has descriptions, metadata or a cancel address. */
     @Message(value = 0x071E, version = 2, format = 3)
     record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand, AddsRows {
-        /** Leaves room in a bundle of the archive for all that can happen to the payment. */
-        private static final int BYTES_MAX = 48_000;
 
         @Override
         public int bytes() {
@@ -206,14 +203,7 @@ public sealed interface ShopCommand extends PaymentCommand {
                     && !state.details(opening.id).equals(details)) {
                 return Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
             }
-            Sink encoded = new Sink(1_024);
-            write(encoded);
-            if (encoded.length() > BYTES_MAX && !state.payments.contains(opening.id)) {
-                return Outcome.answered(new Malformed(
-                        FieldType.INVALID_FIELD,
-                        "orders",
-                        "the ids, descriptions and metadata of a payment must fit 48,000 bytes"));
-            }
+
             Outcome<Payments> outcome = opening.decide(state, moment, Optional.empty());
             return outcome instanceof Outcome.Logged<Payments> logged
                     ? new Outcome.Logged<>(Stream.concat(
