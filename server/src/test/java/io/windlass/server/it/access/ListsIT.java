@@ -9,6 +9,7 @@ import io.windlass.base.client.Await;
 import io.windlass.edge.http.endpoint.ListPages;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.payment.StripeStandIn;
 import io.windlass.server.released.ApiBreaks;
 import io.windlass.server.released.Release;
 import java.io.IOException;
@@ -67,13 +68,17 @@ class ListsIT {
     private static LocalDate day;
     private static KeyedNode node;
     private static Client http;
+    private static StripeStandIn stripe;
+    private static Client atStripe;
     private static JsonNode paths;
 
     @BeforeAll
     static void start() throws IOException {
+        stripe = new StripeStandIn();
         node = new KeyedNode(
                 data,
                 launch -> launch.with("groups.money.partitions=2")
+                        .with("stripe.url=" + stripe.url())
                         .with("groups.live.partitions=2")
                         .with("groups.queue.partitions=2"));
         http = node.owner();
@@ -89,6 +94,7 @@ class ListsIT {
             addOthers(id);
         }
         addStuck();
+        addEntries();
         send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
         send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
         Await.untilAsserted(() -> http.get("/v1/webhooks/w1/deliveries").has("/deliveries/2/delivery_id", "1"));
@@ -97,6 +103,18 @@ class ListsIT {
     @AfterAll
     static void stop() {
         node.close();
+        stripe.close();
+    }
+
+    /** Only Stripe has entries, so they belong to a second tenant. A new key has them read at once. */
+    private static void addEntries() {
+        stripe.listFees("txn_1", "txn_2", "txn_3");
+        atStripe = node.key(1, "read", "write", "operate");
+        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_a'}");
+        send(atStripe, "PUT /v1/sellers/w1", "{'name':'S','currency':'USD'}");
+        send(atStripe, "POST /v1/payments", payment("w1", "30.00"));
+        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_b'}");
+        Await.untilAsserted(() -> atStripe.get("/v1/psp/entries").has("/entries/2/amount", "-0.05"));
     }
 
     private static void addMoney(String id) {
@@ -137,11 +155,13 @@ class ListsIT {
         }
     }
 
+    private static String payment(String id, String amount) {
+        return "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
+                + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}";
+    }
+
     private static void sell(String id, String amount) {
-        send(
-                "POST /v1/payments",
-                "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
-                        + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}");
+        send("POST /v1/payments", payment(id, amount));
         send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
         Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
     }
@@ -362,7 +382,8 @@ class ListsIT {
     }
 
     private static JsonNode page(String target) {
-        return http.send("GET", target, "", "Accept", "application/json")
+        return (target.startsWith("/v1/psp/") ? atStripe : http)
+                .send("GET", target, "", "Accept", "application/json")
                 .expect(200)
                 .json();
     }
@@ -386,8 +407,12 @@ class ListsIT {
     }
 
     private static Got send(String request, String body) {
+        return send(http, request, body);
+    }
+
+    private static Got send(Client client, String request, String body) {
         String[] words = request.split(" ", 2);
-        Got answer = http.send(words[0], words[1], "application/json", body.replace('\'', '"'));
+        Got answer = client.send(words[0], words[1], "application/json", body.replace('\'', '"'));
         assertTrue(answer.status() < 300, request + answer.body());
         return answer;
     }

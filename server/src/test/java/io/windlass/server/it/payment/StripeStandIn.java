@@ -2,6 +2,7 @@ package io.windlass.server.it.payment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * A stand-in for Stripe on the loopback address. It answers with minimal objects, or with Stripe's
  * samples if {@code -Dwindlass.stripe.fixtures} names the {@code fixtures3.json} of stripe/openapi.
  */
-final class StripeStandIn implements AutoCloseable {
+public final class StripeStandIn implements AutoCloseable {
     static final String KEY = "sk_test_1";
 
     private static final String MINIMAL = """
@@ -45,18 +46,31 @@ final class StripeStandIn implements AutoCloseable {
     private final JsonNode objects;
     private final HttpServer server;
 
-    StripeStandIn() throws IOException {
+    public StripeStandIn() throws IOException {
         String file = System.getProperty("windlass.stripe.fixtures", "");
         objects = new ObjectMapper()
                 .readTree(file.isEmpty() ? MINIMAL : Files.readString(Path.of(file)))
                 .get("resources");
+        listFees();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::serve);
         server.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Lists a fee with each id as the account's balance transactions. */
+    public void listFees(String... ids) {
+        ArrayNode data = ((ObjectNode) objects).putObject("list").putArray("data");
+        for (String id : ids) {
+            data.addObject()
+                    .put("id", id)
+                    .put("reporting_category", "fee")
+                    .put("amount", -5)
+                    .put("currency", "usd");
+        }
     }
 
     /** The body of the webhook that says that p-1 is paid. */
@@ -86,6 +100,7 @@ final class StripeStandIn implements AutoCloseable {
         String kind = switch (path) {
             case "/v1/refunds" -> "refund";
             case "/v1/transfers" -> "transfer";
+            case "/v1/balance_transactions" -> "list";
             default -> "checkout.session";
         };
         String body = status == 400
