@@ -67,12 +67,6 @@ class FeatureContractTest {
             "DisputeLookedUp",
             "ChargeLookedUp",
             "EntryCorrected",
-            "EntryAssigned",
-            "EvidenceDueNoted",
-            "MismatchAccepted",
-            "MismatchReferred",
-            "MismatchesAdded",
-            "PayoutDeferred",
             "RefundCompleted",
             "EntryFound",
             "OrderRefunded",
@@ -142,25 +136,22 @@ class FeatureContractTest {
             "TransferReserved");
 
     /** Events that random requests do not reach, each with a test that does. */
-    private static final Map<String, String> OF_TESTS = Map.of(
-            "MembersPurged",
-            "RangeRemovalTest",
-            "SharingExpired",
-            "FriendshipModelTest",
-            "Archived payment",
-            "ArchivedPaymentsTest",
-            "Restored payment",
-            "ArchivedPaymentsTest",
-            "GroupPushed",
-            "MetricsIT",
-            "NewerEntriesChanged",
-            "EntriesTest",
-            "RetentionSet",
-            "SharedRetentionTest",
-            "KeyExpirySet",
-            "KeysTest",
-            "KeyRemoved",
-            "KeysTest");
+    private static final Map<String, String> OF_TESTS = Map.ofEntries(
+            Map.entry("MembersPurged", "RangeRemovalTest"),
+            Map.entry("SharingExpired", "FriendshipModelTest"),
+            Map.entry("Archived payment", "ArchivedPaymentsTest"),
+            Map.entry("Restored payment", "ArchivedPaymentsTest"),
+            Map.entry("GroupPushed", "MetricsIT"),
+            Map.entry("NewerEntriesChanged", "EntriesTest"),
+            Map.entry("RetentionSet", "SharedRetentionTest"),
+            Map.entry("KeyExpirySet", "KeysTest"),
+            Map.entry("KeyRemoved", "KeysTest"),
+            Map.entry("EntryAssigned", "BalanceEntriesTest"),
+            Map.entry("EvidenceDueNoted", "BalanceEntriesTest"),
+            Map.entry("PayoutDeferred", "BalanceEntriesTest"),
+            Map.entry("MismatchAccepted", "ReconciliationTest"),
+            Map.entry("MismatchReferred", "ReconciliationTest"),
+            Map.entry("MismatchesAdded", "ReconciliationTest"));
 
     /** The route answers with the document of any key, and has just set this member. */
     private static final String NEVER_NULL = "POST /v1/keys/{key_id}/expire expires_at";

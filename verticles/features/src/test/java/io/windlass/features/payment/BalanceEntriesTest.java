@@ -3,8 +3,10 @@ package io.windlass.features.payment;
 import static io.windlass.features.payment.Shop.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.features.payment.payouts.PayoutEvent;
 import io.windlass.features.payment.provider.ProviderTotal;
 import io.windlass.features.payment.provider.Psp;
+import io.windlass.features.payment.reports.EntryEvent;
 import io.windlass.features.payment.state.Ledger;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
@@ -49,7 +51,7 @@ class BalanceEntriesTest {
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
     }
 
-    private static Map<String, Object> entry(String id, String category, long amount, Map<String, Object> source) {
+    static Map<String, Object> entry(String id, String category, long amount, Map<String, Object> source) {
         return Map.of("id", id, "reporting_category", category, "amount", amount, "currency", "usd", "source", source);
     }
 
@@ -143,7 +145,7 @@ class BalanceEntriesTest {
         return shop.call("POST /v1/psp/entries/assign", "entry_id", "txn_1", member, value, "reason", "checked");
     }
 
-    private static CallResult error(int status, String code) {
+    static CallResult error(int status, String code) {
         return CallResult.of(
                 status, new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error", "code", code))));
     }
@@ -168,6 +170,7 @@ class BalanceEntriesTest {
     void anOrderBearsTheEntryThatIsAssignedToIt() {
         read(List.of(entry("txn_1", "other_adjustment", -1_000, Map.of())));
         assertHas(assign("order_id", "o-1"), "ASSIGNED");
+        shop.assertLogged(EntryEvent.EntryAssigned.class);
         assertHas(shop.balance(), "'payable':'18.00'");
         shop.book();
         assertEquals(-2_000, shop.node.posted("provider:USD"));
@@ -188,6 +191,7 @@ class BalanceEntriesTest {
         payouts();
         HttpCall first = shop.answer("transfer", error(400, "balance_insufficient"));
         assertHas(payouts(), "PROCESSING", "balance_insufficient");
+        shop.assertLogged(PayoutEvent.PayoutDeferred.class);
         shop.pass(Duration.ofHours(1));
         HttpCall second = shop.answer("transfer", StripeModel.ok(Map.of("id", "tr_1")));
         assertEquals(
@@ -258,6 +262,7 @@ class BalanceEntriesTest {
                 Map.of("due_by", 1_800_086_400L));
         read(List.of(entry("txn_1", "dispute", -3_000, dispute)));
         shop.answer("dispute", StripeModel.ok(dispute));
+        shop.assertLogged(EntryEvent.EvidenceDueNoted.class);
         assertHas(shop.call("GET /v1/disputes"), "'evidence_due_at':'2027-01-16T08:00");
     }
 
@@ -267,5 +272,25 @@ class BalanceEntriesTest {
         shop.call("POST /v1/psp/opening-balance", "amount", "100.00", "currency", "USD");
         shop.book();
         assertEquals(-13_000, shop.node.posted("provider:USD"));
+    }
+
+    @Test
+    void aPayoutThatARestoreHasLostStopsTheNextOne() {
+        int backup = shop.node.log().size();
+        payOut();
+        read(List.of());
+        payouts();
+        String group = shop.answer("transfer", StripeModel.ok(Map.of("id", "tr_1")))
+                .headers()
+                .get("Idempotency-Key");
+        Map<String, Object> lost = Map.of(
+                "id", "tr_1", "transfer_group", group, "metadata", Map.of("payout_id", "out-1", "seller_id", "s1"));
+        Shop restored = shop.restored(backup, 1);
+        restored.call("POST /v1/payouts", "payout_id", "out-2", "seller_id", "s1", "amount", "27.00");
+        restored.book();
+        restored.answer("feed", StripeModel.ok(Map.of("data", List.of(entry("txn_1", "transfer", -2_700, lost)))));
+        restored.pass(Duration.ofSeconds(5));
+        assertHas(restored.call("GET /v1/payouts", "status", "FAILED"), "out-2");
+        assertHas(restored.balance(), "'payable':'0.00','paid_out':'27.00'");
     }
 }

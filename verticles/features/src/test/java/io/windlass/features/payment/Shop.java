@@ -48,6 +48,20 @@ public final class Shop {
         this(feature, false);
     }
 
+    private Shop(MoneyPartition node) {
+        this.node = node;
+        requests = new Requests<>(node, node.payments);
+    }
+
+    /** This shop with only the first {@code events} of its log. */
+    Shop restored(int events, int incarnation) {
+        return new Shop(node.restored(((PaymentFeature) feature()).in(() -> incarnation), events));
+    }
+
+    public void assertLogged(Class<?> event) {
+        assertTrue(node.log().stream().anyMatch(event::isInstance), event::getName);
+    }
+
     Shop(PaymentFeature feature, boolean isUpgrading) {
         node = new MoneyPartition(feature);
         node.isUpgrading = isUpgrading;

@@ -256,6 +256,7 @@ class ReconciliationTest {
                 "'missing-there','reference':'p-1'");
         assertHas(correct(run, 1), "entry-open");
         correct(run, 2);
+        shop.assertLogged(BookEvent.MismatchReferred.class);
         shop.answer("session", StripeModel.ok(Map.of("status", "succeeded")));
         assertHas(shop.show("p-1"), "'status':'SUCCEEDED'");
         correct(upload(HEADING), 1);
@@ -286,6 +287,8 @@ class ReconciliationTest {
         String first = upload("2027-01-15", rows);
         assertHas(shop.page("GET " + MISMATCHES, Map.of("after", "1000"), "", id(first)), "'x1001'");
         accept(first, 1_001);
+        shop.assertLogged(BookEvent.MismatchesAdded.class);
+        shop.assertLogged(BookEvent.MismatchAccepted.class);
         assertHas(upload("2027-01-15", rows), "'mismatches':1000");
         assertHas(upload("2027-01-15", "charge,x1001,2.00,USD"), "'mismatches':1,");
     }
