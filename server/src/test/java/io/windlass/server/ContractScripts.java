@@ -39,7 +39,7 @@ final class ContractScripts {
     static ScriptedRun run(Feature<?> feature) {
         if (feature instanceof PaymentFeature payments) {
             var called = new CalledFeature<>(payments);
-            called.live().submit(new Serials.TimeSerials());
+            called.live().submit(new Serials.TimeSerials(1));
             return new ScriptedRun(called);
         }
         if (feature instanceof QueueFeature queue) {

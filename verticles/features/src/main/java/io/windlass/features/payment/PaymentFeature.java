@@ -154,8 +154,8 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
     }
 
     @Override
-    public boolean isRestored() {
-        return incarnation.getAsInt() != 0;
+    public int incarnation() {
+        return incarnation.getAsInt();
     }
 
     /** See {@link PaymentTotals#of}. */

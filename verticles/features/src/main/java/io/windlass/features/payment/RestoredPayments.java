@@ -10,7 +10,8 @@ import io.windlass.kernel.rule.Outcome;
 
 /** The part of the payments' feature that logs the turning points of {@link Serials}. */
 interface RestoredPayments extends ArchivingFeature<Payments> {
-    boolean isRestored();
+    /** Changes with each restore; 0 before the first. */
+    int incarnation();
 
     @Override
     default Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
@@ -20,6 +21,6 @@ interface RestoredPayments extends ArchivingFeature<Payments> {
                 && !(command instanceof Serials.TimeSerials)) {
             outcome = decided.serials.revising(outcome);
         }
-        return isRestored() ? decided.serials.afterRestore(outcome) : outcome;
+        return incarnation() != 0 ? decided.serials.afterRestore(incarnation(), outcome) : outcome;
     }
 }

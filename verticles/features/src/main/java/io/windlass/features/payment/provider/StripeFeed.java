@@ -20,6 +20,9 @@ public record StripeFeed(
         Id id, Round round, Wishes wishes, long readSequence, int failures, Retry retry, String result) {
     public static final RecordTable<Id, StripeFeed> ROWS = RecordTable.of("stripe-feeds", Id.class, StripeFeed.class);
 
+    /** The result while the key cannot read the entries that are booked. */
+    public static final String OTHER_ACCOUNT = "key of another Stripe account: set an opening balance to move";
+
     /** Entries with their sources are large, and an answer may have 64 KiB. */
     private static final int PAGE_SIZE = 10;
 
@@ -34,7 +37,10 @@ public record StripeFeed(
     private static final Backoff BACKOFF = new Backoff(2_000, 300_000);
 
     /** Names the account of a tenant. */
-    public record Id(int tenant, Psp psp) {}
+    public record Id(int tenant, Psp psp) {
+        /** Marks the entries that some holder has booked, since keys do not tell that they share an account. */
+        public static final Id ANY = new Id(0, Psp.NONE);
+    }
 
     /**
      * The request for a page.
@@ -185,5 +191,12 @@ public record StripeFeed(
                 0,
                 new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos()),
                 "");
+    }
+
+    /** A copy that reads another account, from {@code nanos} on. */
+    public StripeFeed moved(long nanos, Moment moment) {
+        Round first = begin(id, nanos).round;
+        return new StripeFeed(id, first, new Wishes(moment.sequence(), NONE, 0), readSequence, 0, retry, "")
+                .repeated(moment);
     }
 }

@@ -81,13 +81,21 @@ public sealed interface EntryCommand extends PaymentCommand {
                     : page.isEmpty() || owner(state, listed) != ListedEntry.Owner.OTHER;
         }
 
-        /** The owner by the books, or else by the metadata; never the holder. */
+        /**
+         * The owner by the books, or else by the metadata; never the holder. Of several holders, the first reader wins.
+         */
         ListedEntry.Owner owner(Payments state, ListedEntry listed) {
             if (state.stripe.payment(id, listed.intent()).isPresent()) {
                 return ListedEntry.Owner.READER;
             }
-            ListedEntry.Owner holder = isHolder ? ListedEntry.Owner.READER : ListedEntry.Owner.OTHER;
-            return listed.owner() == ListedEntry.Owner.HOLDER ? holder : listed.owner();
+            if (listed.owner() != ListedEntry.Owner.HOLDER) {
+                return listed.owner();
+            }
+            return isHolder
+                            && !state.stripe.isBooked(
+                                    StripeFeed.Id.ANY, listed.entry().entryId())
+                    ? ListedEntry.Owner.READER
+                    : ListedEntry.Owner.OTHER;
         }
     }
 

@@ -59,6 +59,7 @@ public sealed interface EntryEvent extends PaymentEvent {
                     .map(page -> feed.after(page, false, cause.pollSeconds(), moment))
                     .orElse(feed.repeated(moment));
             state.stripe.feeds.put(isNewReader ? next.woken(0, moment) : next);
+            state.serials.noteAlive(moment);
             Matching matching = new Matching(state, id, moment);
             of(state, ListedEntry.Owner.OTHER).map(ListedEntry::entry).forEach(matching::disown);
             of(state, ListedEntry.Owner.READER)
@@ -100,7 +101,7 @@ public sealed interface EntryEvent extends PaymentEvent {
         }
     }
 
-    /** The provider's account has another opening balance. */
+    /** The provider's account has another opening balance, which confirms a move to another account. */
     @Message(value = 0x07C7, format = 4)
     record OpeningBalanceSet(EntryCommand.SetOpeningBalance cause) implements EntryEvent {
         @Override
@@ -112,6 +113,20 @@ public sealed interface EntryEvent extends PaymentEvent {
                     state.books.totals.find(id).map(ProviderTotal::balance).orElse(0L);
             state.books.open(cause.tenant(), psp);
             state.books.book(id, cause.money(), cause.units() - before, Purpose.of("opening balance"), moment);
+            state.stripe
+                    .feeds
+                    .find(new StripeFeed.Id(cause.tenant(), psp))
+                    .filter(feed -> feed.result().equals(StripeFeed.OTHER_ACCOUNT))
+                    .ifPresent(feed -> {
+                        long now = moment.timeNanos();
+                        state.stripe.feeds.put(
+                                feed.moved(state.serials.lostSince(now).orElse(now), moment));
+                        state.entries.progress.put(state.entries
+                                .progress
+                                .find(feed.id())
+                                .orElseThrow()
+                                .moved());
+                    });
         }
 
         @Override

@@ -42,6 +42,10 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
                 .find(new BalanceEntry.Id(feed, id.entryId()))
                 .map(one -> one.isFinal() ? Booking.ALLOCATED : Booking.UNALLOCATED)
                 .orElse(Booking.NONE);
+        if (listed.owner() == ListedEntry.Owner.HOLDER) {
+            state.stripe.entries.put(
+                    new BalanceEntry.Booked(new BalanceEntry.Id(StripeFeed.Id.ANY, id.entryId()), true));
+        }
         if (!state.entries.all.contains(id)) {
             match(new ProviderEntry(id, feed.psp(), listed, booking, matched("")));
             revisit(

@@ -25,4 +25,9 @@ public record FeedProgress(
 
     /** The secret key and the history that a feed is read with; {@code incarnation} changes with each restore. */
     public record Reader(String keyHash, int incarnation) {}
+
+    /** A copy that accepts the key of any account. */
+    public FeedProgress moved() {
+        return new FeedProgress(id, reader, sinceNanos, "", catchUpSequence, List.of());
+    }
 }

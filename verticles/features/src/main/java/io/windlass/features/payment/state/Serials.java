@@ -9,6 +9,7 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The turning points of a partition's log. After a restore, sequences repeat, so the ids that payments make up get the
@@ -18,10 +19,17 @@ public final class Serials {
     static final RecordTable<Integer, Timed> ROWS = RecordTable.of("payment-serials", Integer.class, Timed.class);
 
     private static final int REVISED = 1;
+    private static final int INCARNATION = 2;
+    private static final int ALIVE_NANOS = 3;
+    private static final int LOST_NANOS = 4;
+    private static final int RESTORED_NANOS = 5;
+
+    /** The time for which shops repeat lost payments, and the age assumed for a backup without a known time. */
+    private static final long WEEK_NANOS = 7 * 86_400_000_000_000L;
 
     private final Records<Integer, Timed> rows;
 
-    /** A turning point, at the event {@code since}. */
+    /** A turning point, at the event {@code since} unless its key names another unit. */
     record Timed(int key, long since) {}
 
     Serials(TableSource source) {
@@ -35,9 +43,38 @@ public final class Serials {
         return moment.sequence() + (isTimed ? "-" + Long.toString(moment.timeNanos(), Character.MAX_RADIX) : "");
     }
 
-    /** Makes the first outcome with events in a restored cluster begin the timed serials. */
-    public Outcome<Payments> afterRestore(Outcome<Payments> outcome) {
-        return rows.contains(0) ? outcome : behind(new SerialsTimed(new TimeSerials()), outcome);
+    /** Makes the first outcome with events after each restore note it. */
+    public Outcome<Payments> afterRestore(int incarnation, Outcome<Payments> outcome) {
+        return knows(incarnation) ? outcome : behind(new SerialsTimed(new TimeSerials(incarnation)), outcome);
+    }
+
+    private boolean knows(int incarnation) {
+        return since(INCARNATION).equals(Optional.of((long) incarnation));
+    }
+
+    private Optional<Long> since(int key) {
+        return rows.find(key).map(Timed::since);
+    }
+
+    /** Notes a time up to which a backup with this event lacks nothing. Called by events of format 4 only. */
+    public void noteAlive(Moment moment) {
+        rows.put(new Timed(ALIVE_NANOS, moment.timeNanos()));
+    }
+
+    /** The time from which a recent restore may have lost payments. */
+    public Optional<Long> lostSince(long nowNanos) {
+        return since(RESTORED_NANOS)
+                .filter(nanos -> nowNanos - nanos < WEEK_NANOS)
+                .flatMap(any -> since(LOST_NANOS));
+    }
+
+    private void noteRestore(int incarnation, Moment moment) {
+        long now = moment.timeNanos();
+        long lost = lostSince(now).or(() -> since(ALIVE_NANOS)).orElse(now - WEEK_NANOS);
+        rows.put(new Timed(0, since(0).orElse(moment.sequence())));
+        rows.put(new Timed(INCARNATION, incarnation));
+        rows.put(new Timed(LOST_NANOS, lost));
+        rows.put(new Timed(RESTORED_NANOS, now));
     }
 
     /** Whether the rules of format 4 apply. Until then, events change exactly the rows that their release changed. */
@@ -60,12 +97,12 @@ public final class Serials {
         return new Outcome.Logged<>(events, logged.fallback().isEmpty() ? logged.events() : logged.fallback());
     }
 
-    /** Adds the time to all further serials. */
+    /** Notes a restore, and adds the time to all further serials. */
     @Message(value = 0x0733, format = 4)
-    public record TimeSerials() implements PaymentCommand {
+    public record TimeSerials(int incarnation) implements PaymentCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            return state.serials.rows.contains(0) ? PaymentCommand.nothing() : Outcome.logged(new SerialsTimed(this));
+            return state.serials.knows(incarnation) ? PaymentCommand.nothing() : Outcome.logged(new SerialsTimed(this));
         }
     }
 
@@ -74,7 +111,7 @@ public final class Serials {
     public record SerialsTimed(TimeSerials cause) implements PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            state.serials.rows.put(new Timed(0, moment.sequence()));
+            state.serials.noteRestore(cause.incarnation(), moment);
         }
     }
 

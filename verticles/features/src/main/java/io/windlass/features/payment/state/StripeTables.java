@@ -115,7 +115,7 @@ public final class StripeTables {
 
     void begin(StripeFeed.Id id, long nanos) {
         if (!feeds.contains(id)) {
-            feeds.put(StripeFeed.begin(id, nanos));
+            feeds.put(StripeFeed.begin(id, state.serials.lostSince(nanos).orElse(nanos)));
         }
     }
 

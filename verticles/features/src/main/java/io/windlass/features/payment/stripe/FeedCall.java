@@ -42,7 +42,7 @@ record FeedCall(
         return call(
                 api -> api.get("/v1/balance_transactions/" + StripeApi.encoded(entryId)),
                 result -> StripeAnswer.reasonOf(result).endsWith("resource_missing")
-                        ? failure("the key is of another Stripe account than the books")
+                        ? failure(StripeFeed.OTHER_ACCOUNT)
                         : note(Optional.empty(), List.of()));
     }
 
