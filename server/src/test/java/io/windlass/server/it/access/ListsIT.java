@@ -60,7 +60,7 @@ class ListsIT {
     /** The lists whose keys have the season or the period. */
     private static final String FILTERS_IN_KEY = "/v1/(leaderboards|accounts)/.*";
 
-    private static final List<JsonNode> RELEASED = new ArrayList<>();
+    private static ReleasedCursors released;
 
     @TempDir
     private static Path data;
@@ -82,8 +82,8 @@ class ListsIT {
                         .with("groups.live.partitions=2")
                         .with("groups.queue.partitions=2"));
         http = node.owner();
-        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_2));
-        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_3));
+        released = new ReleasedCursors(
+                List.of(ApiBreaks.releasedDocument(Release.FORMAT_2), ApiBreaks.releasedDocument(Release.FORMAT_3)));
         day = LocalDate.now(ZoneOffset.UTC).plusDays(9);
         paths = http.get("/openapi.json").json().get("paths");
         send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
@@ -236,7 +236,7 @@ class ListsIT {
         JsonNode first = page(query + "limit=1");
         assertTrue(first.get("next_cursor").isTextual(), path + " needs more items: " + first);
         List<String> whole = rest(query + "limit=100", page(query + "limit=100"));
-        assertFitsReleases(path, first);
+        released.assertAccept(path, first);
         assertEquals(whole, rest(query + "limit=2", first), path);
         if (path.matches(KEY_ONLY)) {
             return;
@@ -248,33 +248,6 @@ class ListsIT {
                     .has("/code", "invalid-field");
             http.get("/v1/sellers?limit=1" + cursor(first)).expect(400);
         }
-    }
-
-    /** Validates the cursor of a page as a generated client does: in the answer, and as a parameter. */
-    private static void assertFitsReleases(String path, JsonNode page) {
-        String cursor = page.get("next_cursor").asText();
-        for (JsonNode document : RELEASED) {
-            JsonNode route = document.get("paths").path(path).path("get");
-            String answer = route.at("/responses/200/content/application~1json/schema/$ref")
-                    .asText();
-            assertFits(document.at(answer.replace("#", "") + "/properties/next_cursor"), cursor);
-            route.path("parameters")
-                    .valueStream()
-                    .filter(one -> one.path("name").asText().equals("cursor"))
-                    .forEach(one -> assertFits(one.get("schema"), cursor));
-        }
-    }
-
-    private static void assertFits(JsonNode schema, String cursor) {
-        String pattern = switch (schema.path("format").asText()) {
-            case "int64" -> "[1-9][0-9]{0,17}";
-            case "date" -> "[0-9]{4}-[0-9]{2}-[0-9]{2}";
-            default -> schema.path("pattern").asText(".*");
-        };
-        assertTrue(
-                cursor.matches(pattern)
-                        && cursor.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE),
-                cursor + " in " + schema);
     }
 
     @Test
@@ -301,7 +274,7 @@ class ListsIT {
         String query = "/v1/users?limit=1&prefix=" + prefix;
         JsonNode first = page(query);
 
-        assertFitsReleases("/v1/users", first);
+        released.assertAccept("/v1/users", first);
         assertEquals(2, rest(query, first).size());
         http.get("/v1/users?limit=1" + cursor(first)).expect(400);
     }
