@@ -74,7 +74,7 @@ public final class NodeMetrics {
                 () -> FileHolders.of(
                         partitions.cluster(),
                         config.groups().of(GroupKind.METRICS).first()));
-        var entries = out.alertEntries(nodes);
+        var entries = NodeAlerts.entries(vertx, out.service(), out.alerts(), nodes);
         Metrics metrics = new Metrics(
                 vertx,
                 root.resolve(DIRECTORY),

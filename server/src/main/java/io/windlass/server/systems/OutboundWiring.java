@@ -15,11 +15,9 @@ import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.metrics.NodeAlerts;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.metrics.api.SharedRetention;
-import io.windlass.metrics.remote.ClusterPeers;
 import java.util.List;
 
 /**
@@ -52,15 +50,13 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
         });
     }
 
-    /** The alert state, which the node's feature of alerts keeps on the log. */
-    Entries alertEntries(ClusterPeers nodes) {
-        AlertsFeature alerts = Features.find(features, AlertsFeature.class);
-        return NodeAlerts.entries(vertx, service, alerts, nodes);
+    AlertsFeature alerts() {
+        return Features.find(features, AlertsFeature.class);
     }
 
-    /** The same log, as the retention of samples needs it. */
+    /** The log of alerts, as the retention of samples needs it. */
     SharedRetention.Log retentionLog(Entries entries) {
-        AlertsFeature alerts = Features.find(features, AlertsFeature.class);
+        AlertsFeature alerts = alerts();
         Context context = vertx.getOrCreateContext();
         return new SharedRetention.Log(
                 entries,

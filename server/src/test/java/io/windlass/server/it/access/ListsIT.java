@@ -9,6 +9,7 @@ import io.windlass.base.client.Await;
 import io.windlass.edge.http.endpoint.ListPages;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.payment.StripeStandIn;
 import io.windlass.server.released.ApiBreaks;
 import io.windlass.server.released.Release;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class ListsIT {
     /** The lists whose keys have the season or the period. */
     private static final String FILTERS_IN_KEY = "/v1/(leaderboards|accounts)/.*";
 
-    private static final List<JsonNode> RELEASED = new ArrayList<>();
+    private static ReleasedCursors released;
 
     @TempDir
     private static Path data;
@@ -67,18 +68,22 @@ class ListsIT {
     private static LocalDate day;
     private static KeyedNode node;
     private static Client http;
+    private static StripeStandIn stripe;
+    private static Client atStripe;
     private static JsonNode paths;
 
     @BeforeAll
     static void start() throws IOException {
+        stripe = new StripeStandIn();
         node = new KeyedNode(
                 data,
                 launch -> launch.with("groups.money.partitions=2")
+                        .with("stripe.url=" + stripe.url())
                         .with("groups.live.partitions=2")
                         .with("groups.queue.partitions=2"));
         http = node.owner();
-        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_2));
-        RELEASED.add(ApiBreaks.releasedDocument(Release.FORMAT_3));
+        released = new ReleasedCursors(
+                List.of(ApiBreaks.releasedDocument(Release.FORMAT_2), ApiBreaks.releasedDocument(Release.FORMAT_3)));
         day = LocalDate.now(ZoneOffset.UTC).plusDays(9);
         paths = http.get("/openapi.json").json().get("paths");
         send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
@@ -89,6 +94,7 @@ class ListsIT {
             addOthers(id);
         }
         addStuck();
+        addEntries();
         send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
         send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
         Await.untilAsserted(() -> http.get("/v1/webhooks/w1/deliveries").has("/deliveries/2/delivery_id", "1"));
@@ -97,6 +103,18 @@ class ListsIT {
     @AfterAll
     static void stop() {
         node.close();
+        stripe.close();
+    }
+
+    /** Only Stripe has entries, so they belong to a second tenant. A new key has them read at once. */
+    private static void addEntries() {
+        stripe.listFees("txn_1", "txn_2", "txn_3");
+        atStripe = node.key(1, "read", "write", "operate");
+        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_a'}");
+        send(atStripe, "PUT /v1/sellers/w1", "{'name':'S','currency':'USD'}");
+        send(atStripe, "POST /v1/payments", payment("w1", "30.00"));
+        send(atStripe, "PUT /v1/psp/stripe", "{'secret_key':'sk_test_b'}");
+        Await.untilAsserted(() -> atStripe.get("/v1/psp/entries").has("/entries/2/amount", "-0.05"));
     }
 
     private static void addMoney(String id) {
@@ -137,11 +155,13 @@ class ListsIT {
         }
     }
 
+    private static String payment(String id, String amount) {
+        return "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
+                + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}";
+    }
+
     private static void sell(String id, String amount) {
-        send(
-                "POST /v1/payments",
-                "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
-                        + id + "','seller_id':'w1','amount':'" + amount + "','currency':'USD'}]}");
+        send("POST /v1/payments", payment(id, amount));
         send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
         Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
     }
@@ -217,7 +237,7 @@ class ListsIT {
         JsonNode first = page(query + "limit=1");
         assertTrue(first.get("next_cursor").isTextual(), path + " needs more items: " + first);
         List<String> whole = rest(query + "limit=100", page(query + "limit=100"));
-        assertFitsReleases(path, first);
+        released.assertAccept(path, first);
         assertEquals(whole, rest(query + "limit=2", first), path);
         if (path.matches(KEY_ONLY)) {
             return;
@@ -229,33 +249,6 @@ class ListsIT {
                     .has("/code", "invalid-field");
             http.get("/v1/sellers?limit=1" + cursor(first)).expect(400);
         }
-    }
-
-    /** Validates the cursor of a page as a generated client does: in the answer, and as a parameter. */
-    private static void assertFitsReleases(String path, JsonNode page) {
-        String cursor = page.get("next_cursor").asText();
-        for (JsonNode document : RELEASED) {
-            JsonNode route = document.get("paths").path(path).path("get");
-            String answer = route.at("/responses/200/content/application~1json/schema/$ref")
-                    .asText();
-            assertFits(document.at(answer.replace("#", "") + "/properties/next_cursor"), cursor);
-            route.path("parameters")
-                    .valueStream()
-                    .filter(one -> one.path("name").asText().equals("cursor"))
-                    .forEach(one -> assertFits(one.get("schema"), cursor));
-        }
-    }
-
-    private static void assertFits(JsonNode schema, String cursor) {
-        String pattern = switch (schema.path("format").asText()) {
-            case "int64" -> "[1-9][0-9]{0,17}";
-            case "date" -> "[0-9]{4}-[0-9]{2}-[0-9]{2}";
-            default -> schema.path("pattern").asText(".*");
-        };
-        assertTrue(
-                cursor.matches(pattern)
-                        && cursor.length() <= schema.path("maxLength").asInt(Integer.MAX_VALUE),
-                cursor + " in " + schema);
     }
 
     @Test
@@ -282,7 +275,7 @@ class ListsIT {
         String query = "/v1/users?limit=1&prefix=" + prefix;
         JsonNode first = page(query);
 
-        assertFitsReleases("/v1/users", first);
+        released.assertAccept("/v1/users", first);
         assertEquals(2, rest(query, first).size());
         http.get("/v1/users?limit=1" + cursor(first)).expect(400);
     }
@@ -363,7 +356,8 @@ class ListsIT {
     }
 
     private static JsonNode page(String target) {
-        return http.send("GET", target, "", "Accept", "application/json")
+        return (target.startsWith("/v1/psp/") ? atStripe : http)
+                .send("GET", target, "", "Accept", "application/json")
                 .expect(200)
                 .json();
     }
@@ -387,8 +381,12 @@ class ListsIT {
     }
 
     private static Got send(String request, String body) {
+        return send(http, request, body);
+    }
+
+    private static Got send(Client client, String request, String body) {
         String[] words = request.split(" ", 2);
-        Got answer = http.send(words[0], words[1], "application/json", body.replace('\'', '"'));
+        Got answer = client.send(words[0], words[1], "application/json", body.replace('\'', '"'));
         assertTrue(answer.status() < 300, request + answer.body());
         return answer;
     }
