@@ -1,5 +1,7 @@
 package io.windlass.features.hotel;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.windlass.features.hotel.Inn.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -41,6 +43,12 @@ class BillsTest {
 
     @Seeds(200)
     void guestAndHotelEndWithWhatTheyAreEntitledTo(long seed) {
+        assertEquals(Optional.empty(), StayRun.of(seed).failure());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2515, 3181})
+    void aChangeDuringADisputeMakesNoDebtOfTheHotelsOwnRefund(long seed) {
         assertEquals(Optional.empty(), StayRun.of(seed).failure());
     }
 

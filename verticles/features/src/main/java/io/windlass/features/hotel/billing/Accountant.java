@@ -344,7 +344,7 @@ final class Accountant {
 
     private void store() {
         long unpaid = bill().unpaid();
-        goodwill = Math.min(goodwill, Math.max(0, unpaid));
+        goodwill = bill().standingGoodwill();
         till.grant(-unpaid);
         till.refund(refundKind(), now.stay());
         now = now.with(status(bill()), now.money());

@@ -86,6 +86,13 @@ public record Bill(
         return Math.max(0, unpaid() - goodwill);
     }
 
+    /** The goodwill that a lower price has not used up. A chargeback would count first, so a dispute keeps it all. */
+    public long standingGoodwill() {
+        return has(one -> one.payment().state() == State.DISPUTED)
+                ? goodwill
+                : Math.min(goodwill, Math.max(0, unpaid()));
+    }
+
     /** All refunds that are made or owed, and that of running debits, if {@code more} were forgiven. */
     public long refunded(long more) {
         long debits = sum(one -> one.isDebiting() ? one.payment().amount() : 0);
