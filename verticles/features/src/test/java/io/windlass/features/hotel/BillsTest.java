@@ -1,7 +1,5 @@
 package io.windlass.features.hotel;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.windlass.features.hotel.Inn.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,11 +7,14 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines and the balance of a stay. */
 class BillsTest {
@@ -156,6 +157,12 @@ class BillsTest {
         has(inn.act("cancel", "by", "hotel"), "'refund':'200.00'");
         inn.id = unknown;
         has(inn.act("cancel", "by", "hotel"), "payment-unknown");
+    }
+
+    @Test
+    void theListOfAUserWaitsForTheEndOfAnUpgrade() {
+        inn.client.format = 3;
+        assertEquals(FormatFeature.TOO_NEW, inn.client.call("GET /v1/reservations", "user", "ann"));
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -71,6 +72,9 @@ final class Cancellations {
             // The dry run of a cancelled stay tells how its refund stands.
             return Read.good(partitions -> Plan.submit(route, first)
                     .then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
+        }
+        if (!user.isEmpty()) {
+            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
         }
         TermsQuestion question = new TermsQuestion(id);
         return Read.good(partitions -> Plan.ask(route, question)

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.api;
 
+import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.GuestIndex;
 import io.windlass.features.hotel.state.Hotels;
@@ -11,6 +12,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -111,21 +113,24 @@ final class ListGuestReservations implements Plan<Hotels> {
     }
 
     /** An end user lists its own reservations, or those that its account has paid. */
-    static Read<ListGuestReservations> of(Asked asked, Request request) {
+    static Read<Plan<Hotels>> of(Asked asked, Request request) {
         if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
-            return Senders.user(request, asked.user)
-                    .then(user -> Read.good(new ListGuestReservations(new Asked(
-                            asked.tenant,
-                            asked.email,
-                            asked.accountId,
-                            asked.limit,
-                            asked.cursor,
-                            Optional.of(user).filter(any -> !user.isEmpty())))));
+            return Senders.user(request, asked.user).then(user -> Read.good(ofUser(asked, user, request)));
         }
         Optional<String> user = request.principal().user();
         return user.isPresent() && !user.equals(asked.accountId)
                 ? Senders.forbidden(asked.email.isPresent() ? "email" : "account_id")
                 : Read.good(new ListGuestReservations(asked));
+    }
+
+    private static Plan<Hotels> ofUser(Asked asked, String user, Request request) {
+        if (user.isEmpty()) {
+            return new ListGuestReservations(asked);
+        }
+        Asked own = new Asked(asked.tenant, asked.email, asked.accountId, asked.limit, asked.cursor, Optional.of(user));
+        return request.writes(Bill.FORMAT)
+                ? new ListGuestReservations(own)
+                : partitions -> Plan.refuse(FormatFeature.TOO_NEW);
     }
 
     @Override

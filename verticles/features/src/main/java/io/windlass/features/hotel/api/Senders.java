@@ -1,6 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -34,16 +33,10 @@ final class Senders {
         if (named.isPresent() && !named.equals(user)) {
             return forbidden("user");
         }
-        return user.isPresent() && !request.writes(Bill.FORMAT) ? tooNew("user") : Read.good(user.orElse(""));
+        return Read.good(user.orElse(""));
     }
 
     static <T> Read<T> forbidden(String field) {
         return Read.bad(Malformed.FORBIDDEN, field, "the token of an end user does not allow this " + field);
-    }
-
-    /** Refuses a member that the nodes of 0.3.0 would ignore. */
-    static <T> Read<T> tooNew(String field) {
-        return Read.bad(
-                Malformed.FORBIDDEN, field, field + " needs format 4: finish the upgrade with POST /v1/cluster/format");
     }
 }
