@@ -7,11 +7,14 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines and the balance of a stay. */
 class BillsTest {
@@ -41,6 +44,12 @@ class BillsTest {
 
     @Seeds(200)
     void guestAndHotelEndWithWhatTheyAreEntitledTo(long seed) {
+        assertEquals(Optional.empty(), StayRun.of(seed).failure());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2515, 3181})
+    void aChangeDuringADisputeMakesNoDebtOfTheHotelsOwnRefund(long seed) {
         assertEquals(Optional.empty(), StayRun.of(seed).failure());
     }
 
@@ -148,6 +157,12 @@ class BillsTest {
         has(inn.act("cancel", "by", "hotel"), "'refund':'200.00'");
         inn.id = unknown;
         has(inn.act("cancel", "by", "hotel"), "payment-unknown");
+    }
+
+    @Test
+    void theListOfAUserWaitsForTheEndOfAnUpgrade() {
+        inn.client.format = 3;
+        assertEquals(FormatFeature.TOO_NEW, inn.client.call("GET /v1/reservations", "user", "ann"));
     }
 
     @Test
