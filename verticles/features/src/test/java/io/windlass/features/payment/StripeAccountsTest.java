@@ -88,4 +88,63 @@ class StripeAccountsTest {
         join(restored, 3);
         assertTrue(readsSince(restored, 3) > restoreNanos);
     }
+
+    @Test
+    void anUnconfirmedRefundBlocksTheMoveUntilTheOldAccountConfirmsIt() {
+        sell();
+        shop.refund("p-1", "o-1", "r-1", "5.00");
+        assertBlocksTheMove("refund");
+    }
+
+    @Test
+    void anUnconfirmedPayoutBlocksTheMoveUntilTheOldAccountConfirmsIt() {
+        sell();
+        shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s2", "amount", "5.00");
+        assertBlocksTheMove("transfer");
+    }
+
+    private void sell() {
+        join(shop, 0);
+        shop.submit(new SellerCommand.PutSeller(new Seller.Id(0, "s2"), "Maps", Shop.DOLLAR, 0, "acct_1"));
+        shop.call("PUT /v1/psp/stripe", "secret_key", "sk_test_0", "webhook_secret", "whsec_0");
+        answerLater("feed", FEE);
+        answerLater("feed", FEE);
+        answerLater("session", StripeModel.ok(Map.of("id", "cs_1")));
+        shop.webhook(
+                "checkout.session.completed",
+                Map.of(
+                        "id",
+                        "cs_1",
+                        "payment_status",
+                        "paid",
+                        "payment_intent",
+                        "pi_1",
+                        "metadata",
+                        Map.of("payment_id", "p-1")),
+                "whsec_0",
+                "0");
+        shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
+    }
+
+    private void assertBlocksTheMove(String request) {
+        shop.book();
+        answerLater("feed", FEE);
+        answerLater(request, CallResult.failed("timeout"));
+        assertHas(move(), "move-blocked");
+        shop.call("PUT /v1/psp/stripe", "secret_key", "sk_test_0");
+        answerLater("feed", FEE);
+        answerLater(request, StripeModel.ok(Map.of("id", "made_1", "amount", 500L, "currency", "usd")));
+        assertHas(move(), "'last_result':null");
+    }
+
+    private String move() {
+        shop.call("PUT /v1/psp/stripe", "secret_key", "sk_test_b");
+        answerLater("feed", error(404, "resource_missing"));
+        return shop.call("POST /v1/psp/opening-balance", "amount", "0.05", "currency", "USD");
+    }
+
+    private void answerLater(String request, CallResult result) {
+        shop.pass(Duration.ofMinutes(5));
+        shop.answer(request, result);
+    }
 }

@@ -23,6 +23,9 @@ public record StripeFeed(
     /** The result while the key cannot read the entries that are booked. */
     public static final String OTHER_ACCOUNT = "key of another Stripe account: set an opening balance to move";
 
+    /** The same while the new account could repeat a refund or a transfer of the old one. */
+    public static final String MOVE_BLOCKED = "key of another Stripe account: refund or payout unconfirmed";
+
     /** Entries with their sources are large, and an answer may have 64 KiB. */
     private static final int PAGE_SIZE = 10;
 

@@ -183,7 +183,15 @@ public sealed interface EntryCommand extends PaymentCommand {
     record SetOpeningBalance(int tenant, Psp ofNode, Denomination money, long units) implements EntryCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            return state.stripe.psp(tenant, ofNode) == Psp.NONE
+            Psp psp = state.stripe.psp(tenant, ofNode);
+            if (state.stripe
+                    .feeds
+                    .find(new StripeFeed.Id(tenant, psp))
+                    .filter(feed -> feed.result().equals(StripeFeed.MOVE_BLOCKED))
+                    .isPresent()) {
+                return Outcome.refused(PaymentRejection.MOVE_BLOCKED);
+            }
+            return psp == Psp.NONE
                     ? Outcome.refused(PaymentRejection.NO_PROVIDER)
                     : Outcome.logged(new EntryEvent.OpeningBalanceSet(this));
         }

@@ -49,7 +49,8 @@ public enum PaymentRejection implements Rejection {
     ENTRY_NOT_ASSIGNABLE(1_739, 422, Retry.NEVER, "The order has too little left, or is of another provider or mode"),
     REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account"),
     ENTRY_OPEN(1_742, 409, Retry.LATER, "The entry is open: assign it with POST /v1/psp/entries/assign"),
-    AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge");
+    AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge"),
+    MOVE_BLOCKED(1_746, 409, Retry.LATER, "A refund or payout is unconfirmed at the old account: set its key again");
 
     private final Terms terms;
 

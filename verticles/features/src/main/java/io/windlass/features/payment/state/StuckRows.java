@@ -12,6 +12,7 @@ public final class StuckRows {
     public final PartialIndex<Payment> payments;
     public final PartialIndex<StripeSession> sessions;
     public final PartialIndex<StripeSession.Refunding> refunds;
+    public final PartialIndex<StripeSession.Refunding> refunding;
     public final PartialIndex<RefundStanding> unreturned;
     public final PartialIndex<Payout> payouts;
     public final PartialIndex<PendingTransfer> postings;
@@ -33,6 +34,11 @@ public final class StuckRows {
         this.refunds = new PartialIndex<>(
                 state.refunding,
                 one -> one.retry().isOver(),
+                one -> one.id().tenant(),
+                one -> one.id().refundId());
+        this.refunding = new PartialIndex<>(
+                state.refunding,
+                one -> true,
                 one -> one.id().tenant(),
                 one -> one.id().refundId());
         this.unreturned = new PartialIndex<>(

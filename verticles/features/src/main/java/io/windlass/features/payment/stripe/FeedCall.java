@@ -28,21 +28,21 @@ record FeedCall(
                 .orElse(reader.incarnation() == 0);
     }
 
-    StripeCall next(long nowNanos) {
+    StripeCall next(long nowNanos, StripeMoneyCalls money) {
         Optional<String> known = progress.filter(one -> !one.reader().keyHash().equals(reader.keyHash()))
                 .map(FeedProgress::knownEntry)
                 .filter(id -> !id.isEmpty());
-        return known.map(this::checkKey)
+        return known.map(id -> checkKey(id, money.hasUnconfirmed(feed.id())))
                 .or(() -> progress.flatMap(one -> one.unclaimed().stream().findFirst())
                         .map(this::lookUp))
                 .orElseGet(() -> page(nowNanos));
     }
 
-    private StripeCall checkKey(String entryId) {
+    private StripeCall checkKey(String entryId, boolean hasUnconfirmed) {
         return call(
                 api -> api.get("/v1/balance_transactions/" + StripeApi.encoded(entryId)),
                 result -> StripeAnswer.reasonOf(result).endsWith("resource_missing")
-                        ? failure(StripeFeed.OTHER_ACCOUNT)
+                        ? failure(hasUnconfirmed ? StripeFeed.MOVE_BLOCKED : StripeFeed.OTHER_ACCOUNT)
                         : note(Optional.empty(), List.of()));
     }
 

@@ -45,7 +45,8 @@ public record StripeCalls(Payments committed, Deadlines deadlines, int incarnati
         feeds.stream()
                 .filter(id -> committed.books.isSorted(id.tenant()))
                 .flatMap(id -> feed(id).stream())
-                .forEach(feed -> ready.add(feed.next(deadlines.nowNanos())));
+                .forEach(
+                        feed -> ready.add(feed.next(deadlines.nowNanos(), new StripeMoneyCalls(committed, deadlines))));
         return ready.stream()
                 .flatMap(call -> api(call.account())
                         .map(api -> new Effect<>(call.id(), () -> call.request().apply(api), call.then()))

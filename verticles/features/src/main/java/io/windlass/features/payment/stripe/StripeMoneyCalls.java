@@ -15,6 +15,7 @@ import io.windlass.features.payment.state.StripeSession;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.Comparator;
@@ -38,6 +39,28 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
         return Stream.concat(
                 committed.refundingByTime.due(deadlines, AT_ONCE).stream().flatMap(open -> refund(open).stream()),
                 committed.transfersByTime.due(deadlines, AT_ONCE).stream().map(this::transfer));
+    }
+
+    /** Whether an account may have made a refund or a transfer that it has not confirmed. */
+    boolean hasUnconfirmed(StripeFeed.Id account) {
+        Stream<StripeFeed.Id> refunds = committed
+                .stuck
+                .refunding
+                .between(account.tenant(), Optional.empty(), Optional.empty())
+                .map(open -> committed.stripe.feed(
+                        committed.refunds.find(open.id()).orElseThrow().payment()));
+        Stream<StripeFeed.Id> transfers = committed
+                .stuck
+                .payouts
+                .between(account.tenant(), Optional.empty(), Optional.empty())
+                .filter(payout -> payout.dueNanos() == Retry.NEVER)
+                .map(payout -> account(payout.id()));
+        return Stream.concat(refunds, transfers).anyMatch(account::equals);
+    }
+
+    private StripeFeed.Id account(Payout.Id id) {
+        return new StripeFeed.Id(
+                id.tenant(), committed.books.standing(id).accounts().psp());
     }
 
     /** The request for a refund; none for one of the sandbox. */
@@ -158,9 +181,7 @@ record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
         String id = open.id().payoutId();
         String group = StripeApi.group(open.id().tenant(), id);
         String name = "transfer " + open.id() + "/" + open.retry().attempts();
-        StripeFeed.Id account = new StripeFeed.Id(
-                open.id().tenant(),
-                committed.books.standing(open.id()).accounts().psp());
+        StripeFeed.Id account = account(open.id());
         boolean isOld = open.isOld(deadlines.nowNanos());
         boolean isUncovered = payout.isUncovered(committed);
         if (isOld || open.hasErred() || isUncovered) {
