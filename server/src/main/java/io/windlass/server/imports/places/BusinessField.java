@@ -28,8 +28,9 @@ enum BusinessField {
             + " centerlon"),
     /** An address that has its house number. */
     ADDRESS("address fulladdress addrfull streetaddress adresse direccion formattedaddress"
-            + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"
-            + " addrstreetaddress addressstreetaddress address1 addressline1"),
+            + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"),
+    /** Stands in for a missing address or street, but is no part of a derived id: 0.3.0 did not read it. */
+    ADDRESS_LINE("addrstreetaddress addressstreetaddress address1 addressline1"),
     STREET("street addrstreet addrplace strasse straße"),
     HOUSE_NUMBER("housenumber addrhousenumber houseno streetnumber hausnummer"),
     POSTCODE("postcode postalcode zip zipcode plz addrpostcode addressespostcode locationzipcode"),

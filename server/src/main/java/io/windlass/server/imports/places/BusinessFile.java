@@ -85,7 +85,8 @@ final class BusinessFile {
         }
         heading.clear();
         for (String name : header.row().cells()) {
-            heading.add(name.isEmpty() || heading.contains(name) ? "column " + (heading.size() + 1) : name);
+            boolean comesAgain = header.row().cells().lastIndexOf(name) > heading.size();
+            heading.add(name.isEmpty() || comesAgain ? "column " + (heading.size() + 1) : name);
         }
         try (CsvReader rows = csv.rowsBelow(header)) {
             for (Optional<Row> row = rows.next(); row.isPresent(); row = rows.next()) {

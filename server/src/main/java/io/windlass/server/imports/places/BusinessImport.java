@@ -74,6 +74,7 @@ public final class BusinessImport {
                                 || usual.has(row, BusinessField.LONGITUDE)
                                 || (usual.has(row, BusinessField.NAME)
                                         && (usual.has(row, BusinessField.ADDRESS)
+                                                || usual.has(row, BusinessField.ADDRESS_LINE)
                                                 || usual.has(row, BusinessField.STREET)))))
                 .isPresent();
     }

@@ -39,6 +39,9 @@ final class BusinessMapper {
     private final JsonObject business = new JsonObject();
     private final Map<String, String> leftOut = new LinkedHashMap<>();
 
+    /** The members as the node reads them. */
+    private final Map<String, Object> accepted = new LinkedHashMap<>();
+
     private BusinessMapper(JsonObject record, ColumnMap columns) {
         this.entry = new Entry(record, columns);
         this.columns = columns;
@@ -127,7 +130,7 @@ final class BusinessMapper {
                 || entry.has("businessstatus", "CLOSED_PERMANENTLY", "CLOSED_TEMPORARILY")
                 || entry.has("isopen", "0")
                 || entry.has("isclosed", "true");
-        put("address", address());
+        putAddress();
         put("hours", isClosed ? Optional.of("closed") : EntryHours.of(entry, columns));
         put(
                 "time_zone",
@@ -164,13 +167,36 @@ final class BusinessMapper {
                         .put(name, text)));
     }
 
+    /** The id is derived before an address line is added, so that a file replaces its earlier imports. */
+    private void putAddress() {
+        Optional<String> whole = entry.first(BusinessField.ADDRESS);
+        put("address", address(whole));
+        if (whole.isPresent()
+                || columns.isGiven(BusinessField.ADDRESS)
+                || entry.first(BusinessField.STREET).isPresent()) {
+            return;
+        }
+        Optional<String> line = entry.first(BusinessField.ADDRESS_LINE);
+        if (line.isEmpty() || !accepted.keySet().containsAll(List.of("name", "latitude", "longitude"))) {
+            return;
+        }
+        if (!business.containsKey("business_id")) {
+            business.put(
+                    "business_id",
+                    PlacesFeature.derivedId(
+                            (String) accepted.get("name"),
+                            (Long) accepted.get("latitude"),
+                            (Long) accepted.get("longitude"),
+                            (String) accepted.getOrDefault("address", "")));
+        }
+        put("address", address(line));
+    }
+
     /** Joins the parts in the order street, house number, postcode, city. */
-    private Optional<String> address() {
-        String line = entry.first(BusinessField.ADDRESS)
-                .or(() -> entry.first(BusinessField.STREET))
-                .orElse("");
-        String number = missing(line, BusinessField.HOUSE_NUMBER);
-        String town = missing(line, BusinessField.POSTCODE) + " " + missing(line, BusinessField.CITY);
+    private Optional<String> address(Optional<String> whole) {
+        String line = whole.or(() -> entry.first(BusinessField.STREET)).orElse("");
+        String number = missing(whole, BusinessField.HOUSE_NUMBER);
+        String town = missing(whole, BusinessField.POSTCODE) + " " + missing(whole, BusinessField.CITY);
         return Optional.of(Stream.of(line + " " + number, town)
                         .map(String::strip)
                         .filter(part -> !part.isEmpty())
@@ -179,11 +205,10 @@ final class BusinessMapper {
     }
 
     /** A part of the address, unless the field for the whole address has it already. */
-    private String missing(String line, BusinessField part) {
-        String words = " " + line.replace(',', ' ') + " ";
-        boolean isWhole = entry.first(BusinessField.ADDRESS).isPresent();
+    private String missing(Optional<String> whole, BusinessField part) {
+        String words = whole.map(line -> " " + line.replace(',', ' ') + " ").orElse("");
         return entry.first(part)
-                .filter(text -> !isWhole || !words.contains(" " + text + " "))
+                .filter(text -> !words.contains(" " + text + " "))
                 .orElse("");
     }
 
@@ -199,6 +224,8 @@ final class BusinessMapper {
             leftOut.put(member, bad.why().detail());
         } else {
             business.put(member, value.get());
+            Object taken = ((Read.Good<?>) read).value();
+            accepted.put(member, taken instanceof Optional<?> optional ? optional.orElse(null) : taken);
         }
     }
 

@@ -2,10 +2,14 @@ package io.windlass.server.imports.places;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
 import io.windlass.server.cli.VerbRun;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,18 @@ class BusinessImportTest {
                 dryRun("{\"name\":\"a\",\"lat\":1,\"lon\":2,\"address\":{\"road\":\"b\"}}")
                         .errors(),
                 "address.road (1)");
+    }
+
+    @Test
+    void aBusinessKeepsTheIdThatItGotBeforeItsStreetWasRead() throws IOException {
+        Id128 hash = Hashes.sha256Of128("a|10000000|20000000|Town".getBytes(StandardCharsets.UTF_8));
+
+        String shown = dryRun("name,name,lat,lon,address1,city\nchain,a,1,2,Lane 4,Town")
+                .done()
+                .output();
+
+        has(shown, "'business_id':'" + new UUID(hash.high(), hash.low()));
+        has(shown, "'address':'Lane 4, Town'");
     }
 
     @Test

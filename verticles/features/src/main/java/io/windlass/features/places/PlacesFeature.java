@@ -1,5 +1,6 @@
 package io.windlass.features.places;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -13,7 +14,9 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of businesses and proximity search. */
@@ -89,5 +92,12 @@ public final class PlacesFeature implements Feature<Businesses> {
     /** The members of a new business, for programs that check one before they send it. */
     public static List<Field<?>> businessFields() {
         return NewBusiness.REQUEST.fields();
+    }
+
+    /** The id of a business that was sent without one, so that a retry creates no duplicate. */
+    public static String derivedId(String name, long latitude, long longitude, String address) {
+        String all = name + "|" + latitude + "|" + longitude + "|" + address;
+        var hash = Hashes.sha256Of128(all.getBytes(StandardCharsets.UTF_8));
+        return new UUID(hash.high(), hash.low()).toString();
     }
 }
