@@ -258,6 +258,20 @@ class LifecycleTest {
         assertEquals(List.of("1", "1"), values(webhooks.toString(), "season"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"single", "hash", "range"})
+    void aNameThatOutlivesItsRevokedScoreIsExportedAndErased(String partition) {
+        open("partition", partition);
+        String position = values(report("u1", 5, "name", "Ann"), "position").get(0);
+        call("POST " + BOARD + "/users/{user}/revoke", "user", "u1", "from", position, "reason", "a bot");
+
+        has(JsonText.of(group.call("GET /v1/users/{user_id}/scores", "user_id", "u1")), "'name':'Ann'");
+        group.call("DELETE /v1/users/{user_id}/scores", "user_id", "u1");
+
+        copies.carry();
+        assertEquals(0, rows("player-names"));
+    }
+
     @Test
     void theTopTenOfRangesReadOnePartitionAndShowTheNewestName() {
         open("partition", "range");

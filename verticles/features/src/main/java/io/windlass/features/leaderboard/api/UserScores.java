@@ -7,7 +7,7 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.profile.Profile;
-import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -56,15 +56,22 @@ final class UserScores {
 
     private UserScores() {}
 
+    /** A score, or only the name of a player whose scores were all revoked. */
     private record SeasonScore(
-            int partition, Player player, long season, boolean isSpread, Points points, Profile profile)
+            int partition, long board, Player player, long season, boolean isSpread, Held held, Profile profile)
             implements Document {
+        PlayerCommand removal() {
+            return held.isNothing()
+                    ? new PlayerCommand.SetProfile(board, player, new Profile.Change(Optional.of(""), Optional.empty()))
+                    : new PlayerCommand.RemovePlayer(player, Optional.of(season), isSpread);
+        }
+
         @Override
         public void write(DocumentWriter out) {
             out.text("id", player.leaderboard());
             out.number("season", season);
             out.object("entry", entry -> {
-                LeaderboardDocuments.points(entry, player.user(), points);
+                LeaderboardDocuments.held(entry, player.user(), held);
                 profile.write(entry);
             });
         }
@@ -82,17 +89,26 @@ final class UserScores {
                 Leaderboard board = state.leaderboard(next++);
                 if (board.tenant() == user.tenant() && !board.isDeleted()) {
                     Player player = Player.of(user.tenant(), state.idOf(board), user.userId());
+                    int before = found.size();
                     for (Season season : state.seasons(board, Integer.MAX_VALUE)) {
                         work++;
                         Leaderboard then = board.in(season.number(), Leaderboard.NEVER);
-                        state.score(then, player)
-                                .ifPresent(row -> found.add(new SeasonScore(
-                                        partition,
-                                        player,
-                                        season.ordinal(),
-                                        board.rules().isSpread(),
-                                        row.points(),
-                                        state.profiles().of(then, row.member()))));
+                        Held held =
+                                state.score(then, player).map(row -> row.held()).orElse(Held.NOTHING);
+                        Profile profile = state.profiles().of(then, then.member(player));
+                        boolean hasOnlyName = season.ordinal() == 1
+                                && found.size() == before
+                                && !profile.name().isEmpty();
+                        if (!held.isNothing() || hasOnlyName) {
+                            found.add(new SeasonScore(
+                                    partition,
+                                    board.number(),
+                                    player,
+                                    season.ordinal(),
+                                    board.rules().isSpread(),
+                                    held,
+                                    profile));
+                        }
                     }
                 }
             }
@@ -107,11 +123,7 @@ final class UserScores {
 
     private static Plan<Leaderboards> erase(EndUser user) {
         return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
-                .then(all -> Plan.each(
-                        all,
-                        one -> Plan.submit(
-                                Route.at(one.partition),
-                                new PlayerCommand.RemovePlayer(one.player, Optional.of(one.season), one.isSpread))))
+                .then(all -> Plan.each(all, one -> Plan.submit(Route.at(one.partition), one.removal())))
                 .map(any -> Plan.OK);
     }
 

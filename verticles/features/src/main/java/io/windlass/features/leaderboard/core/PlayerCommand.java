@@ -99,7 +99,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         }
     }
 
-    /** The part of a report that sets its texts. No client sends it alone. */
+    /** The part of a report that sets its texts. Only an erasure sends it alone. */
     @Message(value = 0x0210, format = 3)
     record SetProfile(long leaderboard, Player player, Profile.Change change) implements PlayerCommand {
         @Override
@@ -108,7 +108,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         }
     }
 
-    /** A player's texts were set. The {@link Scored} of the same report follows. */
+    /** A player's texts were set. In a report, its {@link Scored} follows. */
     @Message(value = 0x028C, format = 3)
     record ProfileSet(SetProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
