@@ -52,7 +52,8 @@ public final class Engines {
                         type -> config.exportsAllSystems() || WalletFeature.BUSINESS_EVENTS.contains(type)));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
-        this.mirror = redis.map(RedisSink::new);
+        this.mirror = redis.map(client ->
+                new RedisSink(client, config.groups().of(GroupKind.LIVE).numbers()));
     }
 
     /** The engines that the events of a partition are sent to. */

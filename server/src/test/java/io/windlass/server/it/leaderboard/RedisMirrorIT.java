@@ -54,6 +54,36 @@ class RedisMirrorIT {
         }
     }
 
+    @Test
+    void theDeletionInOnePartitionSparesTheSuccessorsScoresOfTheOthers() throws Exception {
+        int port = Launch.freePort();
+        Launch launch = Launch.on(directory.resolve("node"))
+                .with("redis.server=redis://127.0.0.1:" + port)
+                .with("groups.live.partitions=3");
+        try (RunningServer node = launch.startReady()) {
+            Client client = node.client();
+            String board = "{\"id\":\"chess\",\"partition\":\"hash\"}";
+            client.post("/v1/leaderboards", board).expect(201);
+            // One partition has more to send before its deletion than the others.
+            for (int i = 0; i < 200; i++) {
+                report(client, 0, 1);
+            }
+            play(client, 30);
+            client.delete(BOARD).expect(200);
+            client.post("/v1/leaderboards", board).expect(201);
+            play(client, 12);
+
+            Process server = Redis.server(directory.resolve("redis"), port);
+            try (Redis redis = new Redis(port)) {
+                awaitSame(client, redis);
+                client.delete(BOARD).expect(200);
+                Await.untilAsserted(() -> assertEquals(":0", count(redis)));
+            } finally {
+                server.destroyForcibly().waitFor();
+            }
+        }
+    }
+
     private static void storeRenameAndExpire(Client client, Redis windlass, Redis redis) throws IOException {
         windlass.send(List.of("ZADD few 2 u1 3 new", "ZUNIONSTORE next 2 few few", "HSET names a b"));
         assertEquals("+OK", windlass.send("RENAME next chess"));

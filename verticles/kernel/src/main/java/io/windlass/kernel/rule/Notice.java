@@ -18,11 +18,12 @@ public record Notice(int tenant, String key, Document data, Optional<Score> scor
      * @param set the name of the set
      * @param member the member
      * @param value the score; empty if the member was removed
+     * @param isPartial whether a drop takes only the members that are routed to the event's partition
      */
-    public record Score(String set, String member, Optional<Long> value) {
-        /** The removal of a whole set. No member has an empty name. */
-        public static Score drop(String set) {
-            return new Score(set, "", Optional.empty());
+    public record Score(String set, String member, Optional<Long> value, boolean isPartial) {
+        /** The removal of a set. No member has an empty name. */
+        public static Score drop(String set, boolean isPartial) {
+            return new Score(set, "", Optional.empty(), isPartial);
         }
 
         public boolean isDrop() {

@@ -1,10 +1,12 @@
 package io.windlass.edge.external.redis;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Response;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,7 @@ public final class RedisSink implements EventSink {
 
     private final RedisClient client;
     private final RedisSettings settings;
+    private final List<Integer> partitions;
 
     private final Map<Integer, Position> positions = new ConcurrentHashMap<>();
 
@@ -48,8 +52,9 @@ public final class RedisSink implements EventSink {
      */
     private record Position(RedisMasters line, long sequence) {}
 
-    /** Writes over the node's connection. */
-    public RedisSink(RedisClient client) {
+    /** Writes over the node's connection, for the group with these partition numbers. */
+    public RedisSink(RedisClient client, List<Integer> partitions) {
+        this.partitions = partitions;
         this.client = client;
         this.settings = client.settings();
     }
@@ -119,13 +124,51 @@ public final class RedisSink implements EventSink {
         if (notices.isEmpty()) {
             return Future.succeededFuture();
         }
-        int size = Math.min(BATCH_SIZE, notices.size());
+        int size = (int) notices.stream()
+                .limit(BATCH_SIZE)
+                .takeWhile(told -> partitions.size() == 1 || !score(told).isPartial())
+                .count();
+        if (size == 0) {
+            return Future.<Void>future(done -> dropOwnMembers(line, notices.get(0), "0", done))
+                    .recover(problem -> isWrongType(problem) ? Future.succeededFuture() : Future.failedFuture(problem))
+                    .compose(done -> write(line, notices.subList(1, notices.size())));
+        }
         List<Told> batch = notices.subList(0, size);
         return line.send(batch.stream().map(this::command).toList())
                 .map(replies -> Set.<String>of())
                 .recover(problem -> isWrongType(problem) ? writeEach(line, batch) : Future.failedFuture(problem))
                 .compose(refused -> trackRefusedKeys(line, batch, refused))
                 .compose(done -> write(line, notices.subList(size, notices.size())));
+    }
+
+    /** Spares the members of other partitions, which may already have written those of a successor. */
+    private void dropOwnMembers(RedisMasters line, Told drop, String cursor, Promise<Void> done) {
+        line.send(Keyed.of(Command.ZSCAN, key(drop), cursor, "COUNT", BATCH_SIZE))
+                .compose(page -> {
+                    String next = page.get(0).toString();
+                    Object[] own = IntStream.range(0, page.get(1).size() / 2)
+                            .mapToObj(i -> page.get(1).get(2 * i).toString())
+                            .filter(member -> isOwn(drop, member))
+                            .toArray();
+                    return own.length == 0
+                            ? Future.succeededFuture(next)
+                            : line.send(Keyed.of(Command.ZREM, key(drop), own)).map(next);
+                })
+                .onFailure(done::fail)
+                .onSuccess(next -> {
+                    if (next.equals("0")) {
+                        done.complete();
+                    } else {
+                        dropOwnMembers(line, drop, next, done);
+                    }
+                });
+    }
+
+    private boolean isOwn(Told drop, String member) {
+        int index = Route.of(drop.notice().tenant(), member)
+                .partition(partitions.size())
+                .orElseThrow();
+        return partitions.get(index) == drop.moment().partition();
     }
 
     /**

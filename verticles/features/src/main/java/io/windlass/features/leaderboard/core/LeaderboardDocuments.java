@@ -33,7 +33,11 @@ public final class LeaderboardDocuments {
                 out.number("season", season.ordinal());
                 out.flag("deleted", true);
             };
-            notices.add(new Notice(row.tenant(), id + "/", data, Optional.of(Notice.Score.drop(set(id, season)))));
+            notices.add(new Notice(
+                    row.tenant(),
+                    id + "/",
+                    data,
+                    Optional.of(Notice.Score.drop(set(id, season), row.rules().isSpread()))));
         }
         return notices;
     }
@@ -104,7 +108,8 @@ public final class LeaderboardDocuments {
                     out.number("season", season.ordinal());
                     held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
                 },
-                Optional.of(new Notice.Score(set(leaderboard, season), player.user(), points.map(Points::first))));
+                Optional.of(
+                        new Notice.Score(set(leaderboard, season), player.user(), points.map(Points::first), false)));
     }
 
     /**
