@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** Calls the endpoints of a {@link StayPartition}. Each command's messages arrive before the next step. */
 final class StayClient {
     /** Runs share the endpoints, and each counts its own tokens. */
-    private static final ThreadLocal<AtomicLong> TOKENS = new ThreadLocal<>();
+    private static final ThreadLocal<AtomicLong> TOKENS = ThreadLocal.withInitial(AtomicLong::new);
 
     private static final PaymentSettings SETTINGS = new PaymentSettings(
             () -> "http://localhost:8080",

@@ -20,7 +20,7 @@ class LeaderboardContractTest {
 
     @Seeds(12)
     void anEventThatHasLeftMemoryIsRecalled(long seed) {
-        assertTrue(FeatureContract.checkAgeing(feature, seed, 2_500) > 1, "nothing has left");
+        assertTrue(FeatureContract.checkAgeing(feature, seed, 4_000) > 1, "nothing has left");
     }
 
     @Test

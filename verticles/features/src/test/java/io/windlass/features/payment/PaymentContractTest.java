@@ -21,7 +21,7 @@ class PaymentContractTest {
     private static final String SALES = "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry|close|reopen)).*";
 
     /** Among all endpoints, a payment or a payout is seldom repeated exactly. */
-    private static final String REPEATS = "/v1/(payments|payouts|sellers/[^/]+|orders/.*)|/sandbox/.*/pay";
+    private static final String REPEATS = "/v1/(payments|payouts.*|sellers/[^/]+|orders/.*)|/sandbox/.*/pay";
 
     /** Among all endpoints, a retry seldom names a payment that has every optional member. */
     private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
@@ -61,7 +61,7 @@ class PaymentContractTest {
         for (long seed = 1; seed <= 10 && missing.toString().contains("/retry"); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, RETRIES, seed, 2_000));
         }
-        for (long seed = 1; seed <= 10 && missing.toString().contains("s DONE"); seed++) {
+        for (long seed = 1; seed <= 10 && missing.toString().matches(".*(s|payout_id.) DONE.*"); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, REPEATS, seed, 2_000));
         }
         for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {

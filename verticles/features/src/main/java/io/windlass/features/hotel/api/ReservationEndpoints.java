@@ -70,7 +70,7 @@ public final class ReservationEndpoints {
                 list(),
                 EndUser.erasure(
                         RecordEndpoint.post(
-                                641,
+                                649,
                                 EndUser.PATH + "/erase-guest",
                                 Endpoint.Scope.OPERATE,
                                 "Erases the guest in all reservations of a user"),
