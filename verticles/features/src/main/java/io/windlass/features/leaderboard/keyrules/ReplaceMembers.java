@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One step of replacing the members of a leaderboard. Only nodes of format 3 send it.
+ * One step of replacing the members of a leaderboard. It is used only beside nodes of format 3.
  *
  * @param removed the members that the leaderboard loses
  * @param added the members that it gets, none of which is removed

@@ -25,8 +25,10 @@ import java.util.function.IntFunction;
 /**
  * Sends each partition its lines of a batch as one {@link RunBatch}. A line with keys in several partitions runs after
  * all lines before it, and before all later ones.
+ *
+ * @param isCopy whether the lines replace a key, so that they must never run one by one
  */
-record BatchPlan(RespBatch batch, boolean isTransaction, int partitions, Map<Integer, Served> served) {
+record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int partitions, Map<Integer, Served> served) {
     static final Answer TOO_LONG = RedisArguments.refusal("an argument is too long");
 
     private static final int SEVERAL = -1;
@@ -95,8 +97,8 @@ record BatchPlan(RespBatch batch, boolean isTransaction, int partitions, Map<Int
     }
 
     private Step<Leaderboards, Answer> refused(Share share, Answer why) {
-        if (why.equals(FormatFeature.TOO_NEW) && batch.watches().isEmpty()) {
-            return CommandParts.inTurn(share.lines.iterator(), this::stepwise);
+        if (why.equals(FormatFeature.TOO_NEW) && !isCopy) {
+            return new StepwiseBatch(batch, partitions, served).serve(share.lines);
         }
         if (isTransaction) {
             return Plan.refuse(why);
@@ -115,10 +117,10 @@ record BatchPlan(RespBatch batch, boolean isTransaction, int partitions, Map<Int
         List<Line> parts = CommandParts.command(line).parts(line.arguments()).stream()
                 .map(part -> new Line(line.name(), part))
                 .toList();
-        return parts.size() == 1 ? stepwise(index) : finish(index, nested(index, List.of(), parts));
+        return parts.size() == 1 ? stepwise(index) : finish(index, nested(index, List.of(), parts, false));
     }
 
-    /** Runs the plan of a line here: between partitions, or for a leader of format 3. */
+    /** Runs the plan of a line here, between partitions. */
     private Step<Leaderboards, Answer> stepwise(int index) {
         return finish(
                 index,
@@ -135,13 +137,14 @@ record BatchPlan(RespBatch batch, boolean isTransaction, int partitions, Map<Int
                 answer -> withRights(index, pending.next().apply(answer));
         return pending.action() instanceof Plan.Submit<Leaderboards> submit
                         && submit.intent().command() instanceof RunBatch inner
-                ? nested(index, inner.batch().watches(), inner.batch().lines()).transform(next)
+                ? nested(index, inner.batch().watches(), inner.batch().lines(), true)
+                        .transform(next)
                 : new Plan.Pending<>(pending.action(), next);
     }
 
-    private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines) {
+    private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines, boolean areCopy) {
         Map<Integer, Served> parts = new TreeMap<>();
-        return new BatchPlan(batch.with(watches, lines), true, partitions, parts)
+        return new BatchPlan(batch.with(watches, lines), true, areCopy, partitions, parts)
                 .begin()
                 .transform(end -> {
                     parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));

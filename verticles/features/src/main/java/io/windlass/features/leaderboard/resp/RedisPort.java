@@ -45,6 +45,6 @@ public interface RedisPort extends Feature<Leaderboards>, RespBatch.Planner<Lead
 
     @Override
     default Plan<Leaderboards> serve(RespBatch batch, boolean isTransaction, Map<Integer, Served> served) {
-        return partitions -> new BatchPlan(batch, isTransaction, partitions, served).begin();
+        return partitions -> new BatchPlan(batch, isTransaction, false, partitions, served).begin();
     }
 }

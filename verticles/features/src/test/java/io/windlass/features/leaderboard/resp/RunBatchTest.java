@@ -216,12 +216,32 @@ class RunBatchTest {
     }
 
     @Test
-    void aLeaderOfFormat3GetsSingleCommandsUnlessAKeyIsWatched() {
+    void aLeaderOfFormat3GetsSingleCommands() {
         leader = intent -> intent.command() instanceof RunBatch ? FormatFeature.TOO_NEW : group.submit(intent);
 
         assertEquals("2 1 1 2", exec("ZADD @k 1 a 2 b", "ZREM @k a", "ZUNIONSTORE @l 1 @k", "DEL @k @l"));
         watches.addAll(watch("k"));
-        assertEquals(JsonText.of(FormatFeature.TOO_NEW), exec("ZADD @k 1 a"));
+        assertEquals("1 1", exec("ZADD @k 1 a", "EXPIRE @k 900"));
+        exec("ZADD @l 3 b", "RENAME @k @l");
+        assertEquals("0 1 1 1 2", exec("EXISTS @k", "ZCARD @l", "PERSIST @l", "ZUNIONSTORE @l 2 @l @l", "ZSCORE @l a"));
+        List<WatchedKey> watched = watch("l");
+        exec("ZADD @l 5 c");
+        watches.addAll(watched);
+        assertEquals(ABORTED, exec("HSET @h a 1"));
+    }
+
+    @Test
+    void aLeaderOfFormat3RefusesAWatchedScoreThatChangesAfterTheComparison() {
+        watches.addAll(watch("k"));
+        leader = intent -> {
+            if (intent.command() instanceof RunBatch) {
+                return FormatFeature.TOO_NEW;
+            }
+            live.submit(new RunBatch(new RespBatch(0, List.of(), List.of(), List.of(line("ZADD @k 2 a")))));
+            return group.submit(intent);
+        };
+
+        assertEquals(ABORTED, exec("ZADD @k 1 a"));
     }
 
     private Answer open(String operator) {
