@@ -25,7 +25,6 @@ final class FrameChain {
     private final List<HeldQuestion> held = new ArrayList<>();
     private Optional<Unwritten<?>> unwritten = Optional.empty();
     private boolean isOpen;
-    private int term;
 
     private record Unwritten<S>(WaitingCommand<S> waiting, ArrayDeque<Event<S>> events, Answer answer) {}
 
@@ -82,14 +81,18 @@ final class FrameChain {
     }
 
     /** Follows the committed frames. */
-    void committed(int inTerm, Consensus.Proposal frame) {
-        term = inTerm;
+    void committed(Consensus.Proposal frame) {
         isOpen = frame.count() > 0 && frame.bytes()[FLAGS_AT] == 1;
     }
 
-    /** Asks the held questions if the chain is complete, or if a later term has cut it off. */
-    void release(int inTerm) {
-        isOpen &= inTerm <= term;
+    /** Ends a chain that was cut off. A leader may begin again in the same term, after a refused frame. */
+    void release() {
+        isOpen = false;
+        releaseIfComplete();
+    }
+
+    /** Asks the held questions. */
+    void releaseIfComplete() {
         if (!isOpen() && !held.isEmpty()) {
             List<HeldQuestion> all = List.copyOf(held);
             held.clear();

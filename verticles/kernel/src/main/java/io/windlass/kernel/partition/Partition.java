@@ -188,6 +188,11 @@ public final class Partition implements Consensus.Listener {
         return phase == Phase.LEADING;
     }
 
+    /** Whether this leader has proposed only some frames of an outcome. */
+    public boolean isInStep() {
+        return builder.chain.isWriting();
+    }
+
     /** The position of the newest committed event. */
     public Moment committed() {
         return applied.end();
@@ -255,7 +260,7 @@ public final class Partition implements Consensus.Listener {
     @Override
     public void settled(int inTerm) {
         observer.reached(inTerm, applied.end().sequence(), digest());
-        builder.chain.release(inTerm);
+        builder.chain.release();
         inFlight.refuseLeft();
         leaveIfIdle();
     }
@@ -295,7 +300,7 @@ public final class Partition implements Consensus.Listener {
         }
         phase = Phase.STOPPED;
         inFlight.drop();
-        builder.chain.release(Integer.MAX_VALUE);
+        builder.chain.release();
         decider.stop();
         inbox.stop("the partition has stopped");
         observer.failed(cause);
@@ -325,7 +330,7 @@ public final class Partition implements Consensus.Listener {
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {
         applied.prepare(events);
-        builder.chain.committed(inTerm, events);
+        builder.chain.committed(events);
         if (inFlight.isOwn(inTerm, events)) {
             tables.commit();
         } else {
@@ -335,7 +340,7 @@ public final class Partition implements Consensus.Listener {
         applied.advance(events, place);
         observer.reached(inTerm, applied.end().sequence(), digest());
         upkeep.committed(events);
-        builder.chain.release(inTerm);
+        builder.chain.releaseIfComplete();
         inbox.wake();
         hosts.publish(observer);
         inFlight.remove(inTerm, events)
@@ -346,7 +351,7 @@ public final class Partition implements Consensus.Listener {
     }
 
     private void leaveIfIdle() {
-        if (whenIdle.isPresent() && inFlight.isSettled()) {
+        if (whenIdle.isPresent() && inFlight.isSettled() && !isInStep()) {
             Runnable leave = whenIdle.get();
             whenIdle = Optional.empty();
             leave.run();

@@ -271,7 +271,13 @@ public final class PartitionVerticle extends VerticleBase {
      * @param node the target; empty for the most up-to-date replica
      */
     public void handOver(Optional<String> node) {
-        send(running -> consensus().handOver(node));
+        send(running -> {
+            if (running.isInStep()) {
+                vertx.setTimer(1, timer -> handOver(node));
+            } else {
+                consensus().handOver(node);
+            }
+        });
     }
 
     /**
