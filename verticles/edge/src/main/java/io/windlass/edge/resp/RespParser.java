@@ -17,9 +17,6 @@ final class RespParser {
     private static final int WORDS_USUAL = 16;
     private static final int RECENT_BYTES_MAX = 64;
 
-    /** The encoded size of an empty bulk string. */
-    private static final int WORD_BYTES_MIN = "$0\r\n\r\n".length();
-
     private static final byte[] NOTHING = {};
 
     private final Receiver receiver;
@@ -31,11 +28,10 @@ final class RespParser {
     private int at;
     private int end;
 
-    /**
-     * The buffer offset that input must reach before parsing is retried; avoids reparsing a long
-     * request for every chunk.
-     */
-    private int needed;
+    /** The whole words of an incomplete request, which later chunks skip. */
+    private int scannedWords;
+
+    private int scannedBytes;
 
     /** Receives the requests. */
     interface Receiver {
@@ -60,8 +56,9 @@ final class RespParser {
     /** Parses the next chunk and takes ownership of the array. */
     void feed(byte[] more) throws BrokenException {
         append(more);
-        while (at < end && end >= needed && parse()) {
-            needed = 0;
+        boolean isComplete = true;
+        while (at < end && isComplete) {
+            isComplete = parse();
         }
         if (heldBytes() > REQUEST_BYTES_MAX) {
             throw new BrokenException("a request has at most " + REQUEST_BYTES_MAX + " bytes");
@@ -83,7 +80,7 @@ final class RespParser {
                 byte[] larger = new byte[2 * length];
                 System.arraycopy(bytes, at, larger, 0, held);
                 bytes = larger;
-                needed -= at;
+
                 at = 0;
             }
             System.arraycopy(more, 0, bytes, at + held, more.length);
@@ -104,8 +101,11 @@ final class RespParser {
         }
         int count = number(at + 1, lineEnd, ARGUMENTS_MAX);
         List<String> words = new ArrayList<>(Math.min(count, WORDS_USUAL));
-        int next = lineEnd + 1;
-        for (int i = 0; i < count; i++) {
+        boolean isResumed = scannedWords > 0;
+        int next = isResumed ? at + scannedBytes : lineEnd + 1;
+        for (int i = scannedWords; i < count; i++) {
+            scannedWords = i;
+            scannedBytes = next - at;
             lineEnd = lineEnd(next);
             if (lineEnd < 0) {
                 return false;
@@ -116,10 +116,16 @@ final class RespParser {
             int length = number(next + 1, lineEnd, REQUEST_BYTES_MAX);
             next = lineEnd + 1 + length + 2;
             if (next > end) {
-                needed = next + (count - 1 - i) * WORD_BYTES_MIN;
+
                 return false;
             }
-            words.add(word(i, lineEnd + 1, length));
+            if (!isResumed) {
+                words.add(word(i, lineEnd + 1, length));
+            }
+        }
+        scannedWords = 0;
+        if (isResumed) {
+            return array();
         }
         int length = next - at;
         at = next;
