@@ -184,11 +184,12 @@ public final class NodePartitions {
                 .map(verticle ->
                         new NodePartition(context, verticle, maker.machine().directory()))
                 .toList();
+        var host = maker.host(group);
         Future<Void> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
             all.put(partition.verticle().settings().number(), partition);
             service.expect(partition.verticle());
-            deployed = deployed.compose(done -> partition.deploy());
+            deployed = deployed.compose(done -> partition.deploy(host));
         }
         // In a cluster, the rest of a start needs the format that money has logged.
         boolean mustOpen =

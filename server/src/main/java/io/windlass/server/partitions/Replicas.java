@@ -2,6 +2,7 @@ package io.windlass.server.partitions;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
@@ -12,6 +13,7 @@ import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.PeerConfig;
@@ -20,11 +22,13 @@ import io.windlass.server.replica.PartitionMeters;
 import io.windlass.server.replica.PartitionWatch;
 import io.windlass.server.replica.PreferredLeader;
 import io.windlass.server.replica.ReplicaThreads;
+import io.windlass.server.replica.SeparateLoops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes this node's replicas of the partitions of a group.
@@ -98,5 +102,15 @@ public record Replicas(
                 vertx,
                 name -> new RaftVerticle(
                         name, machine, network, () -> service.format().inUse()));
+    }
+
+    /** Chooses the loops of a group. A single node with one loop keeps all on it, since a second one costs speed. */
+    UnaryOperator<Deployable> host(PartitionGroup group) {
+        int loops = config.loops().all();
+        boolean isSeparate = group.name().equals(GroupKind.LIVE.groupName())
+                && (loops > 1 || config.peers().names().size() > 1);
+        return isSeparate
+                ? new SeparateLoops(vertx, Math.min(loops, group.numbers().size()))::host
+                : UnaryOperator.identity();
     }
 }

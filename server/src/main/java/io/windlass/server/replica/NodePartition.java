@@ -1,6 +1,7 @@
 package io.windlass.server.replica;
 
 import io.vertx.core.Context;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.node.hosting.Directory;
@@ -9,6 +10,7 @@ import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,9 +82,9 @@ public final class NodePartition {
     }
 
     /** Deploys the partition without a replica. */
-    public Future<Void> deploy() {
+    public Future<Void> deploy(UnaryOperator<Deployable> host) {
         changing = context.owner()
-                .deployVerticle(verticle)
+                .deployVerticle(host.apply(verticle))
                 .andThen(id -> deployment = Optional.ofNullable(id.result()))
                 .mapEmpty();
         return changing;

@@ -41,7 +41,6 @@ class LargeStepsIT {
                 nodes.add(Launch.on(directory.resolve("node" + i))
                         .with("node.id=" + (i + 1))
                         .with("peers.nodes=" + peers)
-                        .with("peers.timeout.millis=5000")
                         .with("resp.port=" + ports.get(i))
                         .start());
             }
