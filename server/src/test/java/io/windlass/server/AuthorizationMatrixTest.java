@@ -200,7 +200,7 @@ class AuthorizationMatrixTest {
     private static String shape(Got response) {
         String body = response.body()
                 .replaceAll("alice|bank|nobody|noone", "x")
-                .replaceAll("\"(position|time)\":\"[^\"]*\"", "")
+                .replaceAll("\"(position|time|signed_out_at)\":\"[^\"]*\"", "")
                 .replaceAll("\\b[a-z]-[12]\\b", "t");
         return response.status() + " " + body;
     }

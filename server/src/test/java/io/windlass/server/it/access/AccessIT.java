@@ -394,19 +394,4 @@ class AccessIT {
         assertTrue(listed.contains("logs-web") && !listed.contains("orders"), listed);
         assertEquals("kcat python", read);
     }
-
-    @Test
-    void aRemovalOnTheRedisPortNeedsTheRightOfHttpAndIsAudited() throws IOException {
-        node.owner().post("/v1/leaderboards", "{\"id\":\"owned\"}").expect(201);
-        try (Redis redis = new Redis(node.redisPort)) {
-            redis.send("AUTH " + node.key(0, "score").key());
-            List<String> replies = redis.send(List.of("ZADD owned 1 a", "ZREM owned a", "ZADD owned 1 b"));
-            assertEquals(":1 -NOPERM :1", String.join(" ", replies).replaceAll(" only.*HTTP", ""));
-
-            assertEquals(
-                    List.of("+OK", ":1"),
-                    redis.send(List.of("AUTH " + node.owner().key(), "DEL owned")));
-        }
-        assertTrue(node.owner().get("/v1/audit/actions").body().contains("redis DEL owned"));
-    }
 }

@@ -4,6 +4,7 @@ import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.profile.Profile;
@@ -12,6 +13,7 @@ import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
@@ -123,7 +125,7 @@ final class UserScores {
 
     private static Plan<Leaderboards> erase(EndUser user) {
         return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
-                .then(all -> Plan.each(all, one -> Plan.submit(Route.at(one.partition), one.removal())))
+                .then(all -> Plan.each(all, UserScores::remove))
                 .map(any -> Plan.OK);
     }
 
@@ -140,5 +142,13 @@ final class UserScores {
                             partitions,
                             all);
                 });
+    }
+
+    /** Another erasure may have removed the score since it was found. */
+    private static Plan.Step<Leaderboards, Answer> remove(SeasonScore score) {
+        return Plan.submit(Route.at(score.partition), score.removal())
+                .recover(why -> why instanceof Rejected no && no.rejection() == LeaderboardRejection.USER_NOT_RANKED
+                        ? Plan.done(Plan.OK)
+                        : Plan.refuse(why));
     }
 }
