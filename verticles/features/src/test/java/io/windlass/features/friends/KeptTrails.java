@@ -2,8 +2,7 @@ package io.windlass.features.friends;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.spi.locations.Trails;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,19 +10,16 @@ import java.util.function.Consumer;
 
 /** The steps of all things in their order, each once, as a read of the files returns them. */
 final class KeptTrails implements Trails {
-    final List<Location> steps = new ArrayList<>();
-    private final Set<Location> seen = new HashSet<>();
+    final Set<Location> steps = new LinkedHashSet<>();
 
     @Override
     public void add(Thing thing, Location step) {
-        if (seen.add(step)) {
-            steps.add(step);
-        }
+        steps.add(step);
     }
 
     @Override
     public void erase(Id128 thing, long untilNanos) {
-        seen.removeIf(step -> step.timeNanos() <= untilNanos);
+
         steps.clear();
     }
 

@@ -226,7 +226,7 @@ class LiveFriendsTest {
         move(0, annas, 10, 0);
         move(0, annas, 20, 0);
         post(town.at("ben", 100, 0));
-        var recent = Set.copyOf(town.trails.steps.subList(1, 4));
+        var recent = Set.copyOf(List.copyOf(town.trails.steps).subList(1, 4));
         town.trails.steps.clear();
 
         failOver();
@@ -240,7 +240,7 @@ class LiveFriendsTest {
         town.delete("ben");
         post(queued);
 
-        assertEquals(List.of(), town.trails.steps);
+        assertEquals(Set.of(), town.trails.steps);
     }
 
     private void post(Sighting sighting) {
