@@ -21,7 +21,7 @@ class LocationHistoryTest {
     @Test
     void noLocationIsOnTwoPages() {
         for (long second : List.of(1, 2, 2, 3)) {
-            trails.steps.add(new Trails.Location(second * SECOND, 0, 0));
+            trails.steps.add(new Trails.Location(second * SECOND, trails.steps.size(), 0));
         }
         assertEquals("1 next 1970-01-01T00:00:02.000000000Z", page(0));
         assertEquals("2 next 1970-01-01T00:00:03.000000000Z", page(2));
