@@ -146,6 +146,8 @@ final class EvaluationGap {
         long end = Math.min(last, Math.max(to, hidden));
         int[] kept = IntStream.range(0, series.size())
                 .filter(i -> series.time(i) <= from || series.time(i) > hidden)
+                // A node that acts alone may be cut off from its targets too, so their series have not ended.
+                .filter(i -> series.time(i) <= from || !isOpen || !Series.isStale(series.value(i)))
                 .toArray();
         long[] times = Arrays.stream(kept).mapToLong(series::time).toArray();
         long longest = 0;

@@ -107,6 +107,22 @@ class EvaluationTest {
     }
 
     @Test
+    void aNodeAloneResolvesByAValueButNotByAFailedScrape() {
+        rules("{alert: Full, expr: disk > 95, for: 3s}");
+        watched.set(97, "__name__", "disk");
+        watched.pass(8);
+        watched.unset("__name__", "disk");
+        watched.outage(10);
+        watched.isAlone = true;
+        watched.pass(400);
+        assertEquals(List.of("Full FIRING"), firing());
+
+        watched.set(50, "__name__", "disk");
+        watched.pass(1);
+        assertEquals(List.of(), firing());
+    }
+
+    @Test
     void aPostedAlertWaitsForItsSenderAndEndsWhenTheSenderSaysSo() {
         watched.post("[{\"labels\":{\"alertname\":\"A\"}},{\"labels\":{\"alertname\":\"B\"}}]");
         watched.pass(5);
