@@ -185,18 +185,23 @@ public final class AlertRounds {
     private void exchange(int tenant) {
         try {
             if (entries.duty().isActing()) {
-                entries.load(tenant);
-                tenants.computeIfAbsent(
-                        tenant,
-                        first -> new TenantRules(
-                                new TenantRules.Ports(
-                                        tenant, samples, work -> update(tenant, work), memory, meters, externalUrl()),
-                                System.currentTimeMillis()));
+                load(tenant);
             }
         } finally {
             round(tenant);
         }
         entries.flush(tenant);
+    }
+
+    /** Reads the entries of a tenant, and begins its rules unless they run. */
+    private void load(int tenant) {
+        entries.load(tenant);
+        tenants.computeIfAbsent(
+                tenant,
+                first -> new TenantRules(
+                        new TenantRules.Ports(
+                                tenant, samples, work -> update(tenant, work), memory, meters, externalUrl()),
+                        System.currentTimeMillis()));
     }
 
     private void update(int tenant, Consumer<AlertState> work) {
@@ -210,6 +215,9 @@ public final class AlertRounds {
         TenantRules rules = tenants.get(tenant);
         if (rules != null) {
             work(roundWorkers, "round " + tenant, () -> round(tenant, rules));
+        } else if (entries.duty().isAlone()) {
+            // The workers of the log may still wait for the lost majority.
+            work(roundWorkers, "round " + tenant, () -> load(tenant));
         }
     }
 

@@ -15,8 +15,9 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 
 /** The log of the alerts in memory, and receivers that answer when the test says so. */
@@ -25,8 +26,10 @@ public final class FakeNode implements Outside {
     final List<Request> requests = new CopyOnWriteArrayList<>();
     final List<String> events = new CopyOnWriteArrayList<>();
 
-    /** Gets a permit for each change that is refused while {@link #isLeaderless}. */
-    final Semaphore refusals = new Semaphore(0);
+    /** The calls to the log that wait while {@link #isSilent}, each to be run for its answer. */
+    final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+
+    volatile boolean isSilent;
 
     volatile boolean isLeaderless;
 
@@ -64,8 +67,9 @@ public final class FakeNode implements Outside {
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {
-        if (isLeaderless && Plans.intent(plan.begin(1)).isPresent()) {
-            refusals.release();
+        if (isSilent) {
+            waiting.add(() -> run(plan, onReply));
+        } else if (isLeaderless && Plans.intent(plan.begin(1)).isPresent()) {
             onReply.accept(Reply.of(new Unavailable(Unavailable.Reason.OVERLOADED, "no leader")));
         } else {
             onReply.accept(Reply.of(Plans.run(plan, List.of(log))));

@@ -59,7 +59,7 @@ final class Watched {
     record Post(long second, JsonNode body) {}
 
     /** The values of each second without an outage, and the samples of rules. */
-    private final class Store implements Samples {
+    final class Store implements Samples {
         @Override
         public SampleSource of(int number) {
             return (matchers, from, to, budget, reader) -> stored.forEach((labels, all) -> {
