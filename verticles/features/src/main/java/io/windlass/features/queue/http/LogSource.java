@@ -106,9 +106,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
         }
         return MessageDecoder.trace(unpacker, Handout.BYTES_WANTED, reader -> {
             for (var one : indexes.entrySet()) {
-                if (!handout.offer(
-                        one.getKey(),
-                        visitor -> reader.read(one.getValue(), one.getKey().from(), visitor))) {
+                if (!handout.offer(one.getKey(), visitor -> reader.read(one.getValue(), one.getKey(), visitor))) {
                     break;
                 }
             }

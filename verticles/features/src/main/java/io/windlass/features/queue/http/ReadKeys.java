@@ -70,7 +70,7 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
             List<OpenKeys.Keyed> keys = new ArrayList<>();
             MessageDecoder.Visitor note = (offset, message) ->
                     offset < range.to() && keys.add(OpenKeys.Keyed.of(offset, message)) && keys.size() < room;
-            long to = Math.min(range.to(), reader.read(all.get(i).index, range.from(), note));
+            long to = Math.min(range.to(), reader.read(all.get(i).index, range, note));
             if (to > range.from()) {
                 windows.add(new NoteKeys.Window(range.lane(), range.from(), to, keys));
             }

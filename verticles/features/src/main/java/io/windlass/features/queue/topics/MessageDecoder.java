@@ -3,11 +3,13 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.batch.RecordBatchReader;
+import io.windlass.features.queue.state.DeliverableRange;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -30,6 +32,9 @@ public final class MessageDecoder {
     private long bytesLeft;
     private long workLeft = Unpacker.BYTES_MAX;
     private long heldBytes;
+
+    /** The partition that a refusal names, unless the request does. */
+    private Document partition = out -> {};
 
     /** Receives the messages of a batch in their order; compaction leaves gaps in the offsets. */
     @FunctionalInterface
@@ -63,6 +68,15 @@ public final class MessageDecoder {
 
     public boolean isFull() {
         return bytesLeft <= 0 || workLeft <= 0;
+    }
+
+    /** Reads for a poll, from the start of {@code range} on. */
+    public long read(LaneIndex index, DeliverableRange range, Visitor visitor) {
+        partition = out -> {
+            out.text("topic", range.topic());
+            out.number("partition", range.lane().partition());
+        };
+        return read(index, range.from(), visitor);
     }
 
     /**
@@ -152,8 +166,10 @@ public final class MessageDecoder {
     private boolean reserve(int bytes, long offset) {
         int bytesMax = RecordBatchReader.messageBytesMax(unpacker);
         if (heldBytes == 0 && bytes > bytesMax) {
-            throw new QueueLog.RefusedException(
-                    Answer.rejected(QueueRejection.MESSAGE_TOO_LARGE, out -> out.number("offset", offset)));
+            throw new QueueLog.RefusedException(Answer.rejected(QueueRejection.MESSAGE_TOO_LARGE, out -> {
+                partition.write(out);
+                out.number("offset", offset);
+            }));
         }
         long needed = (long) RecordBatchReader.COPIES * (bytes + OBJECT_BYTES);
         if (heldBytes > 0 && (bytes > bytesMax || unpacker.memory().free() < needed)) {

@@ -80,6 +80,7 @@ class BoundedReadsTest {
             assertTrue(refusal.contains("message-too-large"), refusal);
             assertEquals(List.of(1L), offsets(refusal));
         }
+        assertEquals("message-too-large {\"topic\":\"orders\",\"partition\":0,\"offset\":1}", shop.poll("m1"));
     }
 
     @Test
