@@ -104,11 +104,25 @@ class MetricsTest {
         Await.until(
                 () -> client.put("/v1/topics/jobs", "{\"max_deliveries\":1}").status(), status -> status < 300);
         client.post("/v1/topics/jobs/messages", "{\"messages\":[{},{},{},{}]}").expect(200);
-        String receipt = client.post("/v1/groups/g/poll", "{\"member\":\"m\",\"topics\":[\"jobs\"],\"limit\":3}")
-                .at("/messages/0/receipt");
-        client.post("/v1/groups/g/nack", "{\"receipts\":[\"" + receipt + "\"]}").expect(200);
+        refuseFirst(client, "redriven");
+        client.post("/v1/topics/jobs/dead-letters/redrive", "{\"reason\":\"mended\"}")
+                .expect(200);
+        refuseFirst(client, "g");
         client.post("/v1/topics/jobs/messages", "{\"messages\":[{\"deliver_at\":\"2100-01-01T00:00:00Z\"}]}")
                 .expect(200);
+    }
+
+    private static void refuseFirst(Client client, String group) {
+        String receipt = client.post(
+                        "/v1/groups/" + group + "/poll", "{\"member\":\"m\",\"topics\":[\"jobs\"],\"limit\":3}")
+                .at("/messages/0/receipt");
+        client.post("/v1/groups/" + group + "/nack", "{\"receipts\":[\"" + receipt + "\"]}")
+                .expect(200);
+    }
+
+    @Test
+    void aRedrivenMessageCountsAsLag() {
+        assertTrue(scraped.contains("lag_messages{group=\"redriven\",tenant=\"0\",topic=\"jobs\"} 4.0"));
     }
 
     @Test

@@ -68,8 +68,8 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                 }
                 sums.oldest.ifPresent(progress -> {
                     LaneIndex index = rows.indexes.from(
-                            rows.lane(progress.id().lane()).orElseThrow(), progress.done(), SERIES_MAX);
-                    reads.add(log -> index.walkAll(log, progress.done(), place -> {
+                            rows.lane(progress.id().lane()).orElseThrow(), progress.oldest(), SERIES_MAX);
+                    reads.add(log -> index.walkAll(log, progress.oldest(), place -> {
                         if (place.isVisible()) {
                             values.put(sums.figure(Kind.OLDEST), place.timeNanos());
                         }
@@ -109,13 +109,16 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
         TreeMap<Long, Progress> byAge = new TreeMap<>();
         for (TopicPartition lane : lanes) {
             Progress progress = rows.readers.shown(rows.readers.progress(group, lane));
-            long behind = lane.end() - progress.done();
+            long redriven = progress.redriven().count();
+            long behind = lane.end() - progress.done() + redriven;
             open += progress.openCount();
             dead += rows.deliveries.countDead(progress.id());
             // Kafka's consumers commit before the marker of the last transaction.
-            if (behind > 1 || (behind == 1 && rows.indexes.newest(lane).isVisible())) {
+            if (redriven > 0
+                    || behind > 1
+                    || (behind == 1 && rows.indexes.newest(lane).isVisible())) {
                 lag += behind;
-                byAge.put(rows.indexes.sequenceNear(lane, progress.done()), progress);
+                byAge.put(rows.indexes.sequenceNear(lane, progress.oldest()), progress);
             }
         }
         return new Sums(topic, name, lag, open, dead, byAge.values().stream().findFirst());

@@ -79,6 +79,16 @@ public record Progress(
         return committed < 0 ? next : committed;
     }
 
+    /** The open messages that the committed offset has passed. */
+    public LongStream redriven() {
+        return offsets().filter(offset -> offset < done());
+    }
+
+    /** The first offset that the group has yet to finish. */
+    public long oldest() {
+        return redriven().min().orElse(done());
+    }
+
     /** The number of further messages that may be unacknowledged. */
     public int room() {
         return (int) Math.max(0, OPEN_MAX - openCount());
