@@ -101,12 +101,16 @@ class AuthorizationMatrixTest {
 
     @Test
     void accountsOfAnotherTenantAreLikeAbsentOnes() throws Exception {
+        var sums = send("GET", "/v1/audit/trial-balance", "", OTHER, ALL).json().findValues("accounts");
         for (String id : List.of("alice", "bank")) {
             String path = "/v1/accounts/" + id;
             String body = "{\"currency\":\"USD\",\"kind\":\"external\"}";
             assertEquals(201, send("PUT", path, body, OWN, ALL).status());
         }
         assertEquals(200, send("GET", "/v1/accounts/alice", "", OWN, ALL).status());
+        assertEquals(
+                sums,
+                send("GET", "/v1/audit/trial-balance", "", OTHER, ALL).json().findValues("accounts"));
         for (Feature<?> feature : Features.all()) {
             for (Endpoint<?> endpoint : feature.endpoints()) {
                 // The requests of this test change the audit trail and the list of transfers.
@@ -125,8 +129,6 @@ class AuthorizationMatrixTest {
                 send("POST", "/v1/transfers", Bodies.transfer("bank", "alice", "1.00", "own"), OWN, ALL)
                         .status());
         assertFalse(send("GET", "/v1/transfers", "", OTHER, ALL).body().contains("\"own\""));
-        Got sums = send("GET", "/v1/audit/trial-balance", "", OTHER, ALL);
-        assertTrue(sums.body().contains("\"currencies\":[]"), sums.body());
     }
 
     /** Whether the endpoint creates a resource, which a repeated request then finds. */

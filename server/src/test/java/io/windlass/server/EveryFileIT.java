@@ -41,7 +41,7 @@ class EveryFileIT {
             "log.archive.days=0",
             "groups.live.partitions=2");
     private static final Set<String> HARMLESS =
-            Set.of("commit hint", "marker", "catch-up times", "unfinished", "draft");
+            Set.of("commit hint", "marker", "catch-up times", "forwarding notes", "unfinished", "draft");
     private static final List<MainFlow> FLOWS =
             List.of(MainFlow.WALLET, MainFlow.LEADERBOARD, MainFlow.FRIENDS, MainFlow.QUEUE, MainFlow.METRICS);
     private static final String HISTORY = "/v1/users/a-ann/locations";
@@ -69,7 +69,14 @@ class EveryFileIT {
         new FileView(data).walk("").forEach(path -> absent.remove(kind(path).name()));
         absent.removeAll(HARMLESS);
         assertEquals(
-                Set.of("journal", "remains of a journal", "leftover note", "stored file", "loss mark", "placement"),
+                Set.of(
+                        "journal",
+                        "remains of a journal",
+                        "leftover note",
+                        "stored file",
+                        "loss mark",
+                        "placement",
+                        "forwarding queue"),
                 absent);
         eachFlipIsFound(data, path -> true);
 

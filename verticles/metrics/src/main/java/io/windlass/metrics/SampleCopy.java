@@ -39,8 +39,10 @@ public final class SampleCopy {
                     "metrics/[0-9]+/[0-9]+-[0-9]+-[0-9]+[.][a-z0-9]+",
                     BlockCheck::open,
                     Repair.SALVAGE),
-            // Records are checked when they are sent; the copy of the file is written again from the log.
-            FileKind.unchecked("forwarding queue", "metrics/forward/.+"),
+            // Its sound records are sent, and then it is deleted.
+            new FileKind("forwarding queue", "metrics/forward/.+/[0-9]+", RecordFile::check, Repair.NONE),
+            // The copy of a configuration is written again from the log.
+            FileKind.unchecked("forwarding notes", "metrics/forward/.+"),
             // It has a checksum, and is written every minute.
             FileKind.unchecked("catch-up times", "metrics/fetched"));
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class HotelContractTest {
     private static final String OPENING = "(?<=PUT ).*(hotel_id|room_type).";
     private static final List<String> CHOICES = List.of(
-            "/v1/hotels.*",
+            "/v1/(hotels|users).*",
             OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
             OPENING + "|(?<=PUT ).*taxes" + "|.*/(draft|change|change/simulate|availability|refund)");
     private static final String PAID_EVENTS =

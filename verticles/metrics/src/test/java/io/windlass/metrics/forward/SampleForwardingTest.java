@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.vertx.core.Vertx;
+import io.windlass.edge.disk.FileView;
 import io.windlass.edge.node.outbound.AddressPolicy;
 import io.windlass.edge.node.outbound.EgressSettings;
+import io.windlass.kernel.scrub.FileKind;
+import io.windlass.metrics.SampleCopy;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.limits.SampleBudget;
@@ -79,7 +82,7 @@ class SampleForwardingTest {
         if (here != null) {
             here.close();
         }
-        here = new SampleStores(directory.resolve("here"), 1_000, () -> NOW);
+        here = new SampleStores(directory.resolve("metrics"), 1_000, () -> NOW);
         forwarding = new SampleForwarding(
                 vertx,
                 new ForwardSettings(to, "secret", queryUrl, "", QUEUE_BYTES),
@@ -221,10 +224,12 @@ class SampleForwardingTest {
     void aDamagedRecordCostsNoOther() throws IOException {
         add(1);
         add(2);
-        Path file = directory.resolve("here/forward/7/settings/0");
+        Path file = directory.resolve("metrics/forward/7/settings/0");
         byte[] bytes = Files.readAllBytes(file);
         bytes[12]++;
         Files.write(file, bytes);
+        assertTrue(FileKind.damage(SampleCopy.KINDS, new FileView(directory), "metrics/forward/7/settings/0")
+                .isPresent());
 
         open(url, "");
         flush();
@@ -325,7 +330,7 @@ class SampleForwardingTest {
         add(0, "load", NOW + 1, 2);
         forwarding.follow(0, "{}");
         assertEquals(List.of(1L, 2L), List.of(forwarding.sent(), forwarding.lost()));
-        assertEquals(List.of(), ForwardQueue.names(directory.resolve("here/forward/0"), ".*"));
+        assertEquals(List.of(), ForwardQueue.names(directory.resolve("metrics/forward/0"), ".*"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.GuestIndex;
@@ -15,7 +14,6 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
-import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -131,19 +129,12 @@ final class ListGuestReservations implements Plan<Hotels> {
                 : Senders.forbidden(asked.email.isPresent() ? "email" : "account_id");
     }
 
-    /** Erases the guest of each reservation of a user, which takes it off the user's list. */
-    static Plan<Hotels> erasure(EndUser user) {
-        var list = new ListGuestReservations(new Asked(
-                user.tenant(), Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.of(user.userId())));
-        return partitions -> Plan.each(routes(partitions), list::erase).map(any -> OK);
-    }
-
-    private Step<Hotels, Answer> erase(Route route) {
-        return search(route)
-                .then(found -> found.isEmpty()
-                        ? Plan.done(OK)
-                        : Plan.each(found, one -> Plan.submit(route, new BillCommand.EraseGuest(one.booking.id())))
-                                .then(() -> erase(route)));
+    /** The newest reservations of a user in one partition. */
+    static Step<Hotels, List<Reservation.Id>> newestOf(int tenant, String user, Route route) {
+        return new ListGuestReservations(
+                        new Asked(tenant, Optional.empty(), Optional.empty(), 100, Optional.empty(), Optional.of(user)))
+                .search(route)
+                .map(found -> found.stream().map(one -> one.booking.id()).toList());
     }
 
     private static Plan<Hotels> ofUser(Asked asked, String user, Request request) {
@@ -183,7 +174,7 @@ final class ListGuestReservations implements Plan<Hotels> {
                 Pages.next(all, asked.limit, one -> one.place.nanos + "." + one.place.reservationId)));
     }
 
-    private static List<Route> routes(int partitions) {
+    static List<Route> routes(int partitions) {
         return Stream.iterate(0, index -> index + 1)
                 .limit(partitions)
                 .map(Route::at)

@@ -74,7 +74,7 @@ public final class ReservationEndpoints {
                                 EndUser.PATH + "/erase-guest",
                                 Endpoint.Scope.OPERATE,
                                 "Erases the guest in all reservations of a user"),
-                        (user, request) -> ListGuestReservations.erasure(user)));
+                        (user, request) -> new GuestErasure(user)));
     }
 
     private ReservationEndpoints() {}
