@@ -42,6 +42,14 @@ class EveryFileIT {
             "groups.live.partitions=2");
     private static final Set<String> HARMLESS =
             Set.of("commit hint", "marker", "catch-up times", "forwarding notes", "unfinished", "draft");
+    private static final Set<String> NOT_IN_THIS_DIRECTORY = Set.of(
+            "journal",
+            "remains of a journal",
+            "leftover note",
+            "stored file",
+            "loss mark",
+            "placement",
+            "forwarding queue");
     private static final List<MainFlow> FLOWS =
             List.of(MainFlow.WALLET, MainFlow.LEADERBOARD, MainFlow.FRIENDS, MainFlow.QUEUE, MainFlow.METRICS);
     private static final String HISTORY = "/v1/users/a-ann/locations";
@@ -68,16 +76,7 @@ class EveryFileIT {
                 new TreeSet<>(DataFiles.KINDS.stream().map(FileKind::name).toList());
         new FileView(data).walk("").forEach(path -> absent.remove(kind(path).name()));
         absent.removeAll(HARMLESS);
-        assertEquals(
-                Set.of(
-                        "journal",
-                        "remains of a journal",
-                        "leftover note",
-                        "stored file",
-                        "loss mark",
-                        "placement",
-                        "forwarding queue"),
-                absent);
+        assertEquals(NOT_IN_THIS_DIRECTORY, absent);
         eachFlipIsFound(data, path -> true);
 
         List<String> flipped = flipAll(data, EveryFileIT::needsNoReplica);

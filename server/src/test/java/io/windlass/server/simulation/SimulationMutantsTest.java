@@ -1,12 +1,12 @@
 package io.windlass.server.simulation;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.wallet.FeatureMutants;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -63,10 +63,11 @@ class SimulationMutantsTest {
     private static void find(Map.Entry<String, Mutant> mutant) {
         for (long seed = 1; seed <= SEEDS_MAX; seed++) {
             Result result = Simulation.run(seed, mutant.getValue().lending().get());
-            if (result.failure().isPresent()) {
-                String first = result.failure().get().lines().findFirst().orElseThrow();
-                System.out.println(mutant.getKey() + " is found by " + first);
-                assertTrue(first.contains(mutant.getValue().foundBy()), first);
+            Optional<String> first =
+                    result.failure().flatMap(text -> text.lines().findFirst());
+            // Another check may end a run before this one has its turn.
+            if (first.filter(line -> line.contains(mutant.getValue().foundBy())).isPresent()) {
+                System.out.println(mutant.getKey() + " is found by " + first.get());
                 return;
             }
         }

@@ -242,8 +242,9 @@ class NoReplicaIT {
         assertEquals(leaders, ports.kafkaLeaders(3, "led"));
         for (int i = 0; i < leaders.size(); i++) {
             String message = json("{'messages':[{'partition':" + i + ",'value':'v'}]}");
+            nodes.client(1).post("/v1/topics/led/messages", message).expect(200);
             String position = nodes.client(1)
-                    .post("/v1/topics/led/messages", message)
+                    .get("/v1/topics/led/partitions/" + i + "/messages?offset=0")
                     .expect(200)
                     .header("Windlass-Position");
             String log = position.substring(0, position.indexOf(':'));
