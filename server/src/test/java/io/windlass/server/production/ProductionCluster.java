@@ -83,7 +83,6 @@ public final class ProductionCluster implements AutoCloseable {
                 .with("peers.nodes=" + peers)
                 .with("peers.tls.certificate=" + own + ".crt")
                 .with("peers.tls.key=" + own + ".key")
-                .with("outbound.directories=" + authority.certificate().getParent())
                 .with("peers.tls.authority=" + authority.certificate())
                 .with("http.host=" + host(node))
                 .with("http.port=" + httpPort)
@@ -97,16 +96,18 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** Starts all nodes with every port of this build, and waits until they are ready. */
     public void start() throws IOException {
-        start(launch -> withKafka(launch));
+        start(launch -> ofThisBuild(launch));
     }
 
     /** Like {@link #start()}, with two replicas of each partition, so that one node lacks it. */
     public void startPlaced() throws IOException {
-        start(launch -> withKafka(launch).with("peers.replicas=2"));
+        start(launch -> ofThisBuild(launch).with("peers.replicas=2"));
     }
 
-    private Launch withKafka(Launch launch) {
-        return launch.with("queue.port=" + kafkaPort).with("groups.queue.partitions=3");
+    private Launch ofThisBuild(Launch launch) {
+        return launch.with("queue.port=" + kafkaPort)
+                .with("groups.queue.partitions=3")
+                .with("outbound.directories=" + authority.certificate().getParent());
     }
 
     /** Starts all nodes with changed settings or another build, and waits until they are ready. */
