@@ -47,6 +47,9 @@ class FeatureContractTest {
             "SessionNoted",
             "RefundNoted",
             "PaymentOrdered",
+            "CheckoutOrdered",
+            "OrderedSettled",
+            "BuyerErased",
             "PaymentEnded",
             "PaymentWithdrawn",
             "PaymentReleased",
@@ -147,6 +150,11 @@ class FeatureContractTest {
             Map.entry("KeyExpirySet", "KeysTest"),
             Map.entry("KeyRemoved", "KeysTest"),
             Map.entry("SignOutMerged", "UsersTest"),
+            Map.entry("FragmentAppended", "LargeBatchesTest"),
+            Map.entry("FragmentsForgotten", "EveryTableTest"),
+            Map.entry("ProducersEvicted", "EvictProducersTest"),
+            Map.entry("ClaimAssigned", "DebtsTest"),
+            Map.entry("ProviderFirstUsed", "StripeAccountsTest"),
             Map.entry("EntryAssigned", "BalanceEntriesTest"),
             Map.entry("EvidenceDueNoted", "BalanceEntriesTest"),
             Map.entry("PayoutDeferred", "BalanceEntriesTest"),
@@ -154,8 +162,9 @@ class FeatureContractTest {
             Map.entry("MismatchReferred", "ReconciliationTest"),
             Map.entry("MismatchesAdded", "ReconciliationTest"));
 
-    /** The route answers with the document of any key, and has just set this member. */
-    private static final String NEVER_NULL = "POST /v1/keys/{key_id}/expire expires_at";
+    /** These routes answer with a whole document, and have just set this member. */
+    private static final Set<String> NEVER_NULL =
+            Set.of("POST /v1/keys/{key_id}/expire expires_at", "POST /v1/users/{user_id}/sign-out signed_out_at");
 
     @BeforeAll
     static void currenciesAreLent() {
@@ -217,7 +226,7 @@ class FeatureContractTest {
                     RUNS,
                     STEPS,
                     name -> isMetElsewhere(name)
-                            || name.equals(NEVER_NULL)
+                            || NEVER_NULL.contains(name)
                             || script.answersMet().contains(name));
             assertEquals(Set.of(), missing);
         });

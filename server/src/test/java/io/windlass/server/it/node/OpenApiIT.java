@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -323,6 +324,10 @@ class OpenApiIT {
 
     private static void takes(Field<?> field, JsonNode example) {
         JsonNode value = example.path(field.name());
+        if (field.type() instanceof FieldType.Alternative) {
+            assertTrue(value.isMissingNode(), () -> field.name() + " conflicts with another member");
+            return;
+        }
         assertInstanceOf(Read.Good.class, read(field, value), field.name() + ": " + value);
     }
 

@@ -136,6 +136,8 @@ class StrictRequestsIT {
 
     /** The notations of Java, Python and JavaScript that get another answer than {@code plain}. */
     private static List<String> differing(String method, String target, String plain) {
+        // A removal answers differently the first time.
+        server.client().send(method, target + plain, "application/json", "");
         Got expected = server.client().send(method, target + plain, "application/json", "");
         List<String> differing = new ArrayList<>();
         for (String notation : List.of("%.6E", "%.6e", "%.3f")) {

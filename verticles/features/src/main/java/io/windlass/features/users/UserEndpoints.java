@@ -88,7 +88,7 @@ final class UserEndpoints {
 
             @Property(
                     value = "The next_part of the previous answer.",
-                    example = "1.",
+                    example = "1.u2",
                     max = 2_048,
                     pattern = "^[0-9]{1,2}[.].*$")
             Optional<String> part) {

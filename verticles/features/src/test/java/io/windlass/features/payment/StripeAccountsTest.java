@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.payment.charges.ShopCommand;
+import io.windlass.features.payment.charges.ShopEvent;
 import io.windlass.features.payment.modes.ModeCommand;
 import io.windlass.features.payment.provider.Psp;
 import io.windlass.features.payment.provider.StripeAccount;
@@ -51,6 +52,7 @@ class StripeAccountsTest {
     void twoTenantsWithKeysOfOneAccountBookItsFeeOnce() {
         join(shop, 0);
         join(shop, 1);
+        shop.assertLogged(ShopEvent.ProviderFirstUsed.class);
         shop.answer("feed Id[tenant=1", FEE);
         shop.answer("feed Id[tenant=0", FEE);
         shop.book();

@@ -34,6 +34,8 @@ final class LeaderboardResults {
             .usually();
     private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA);
 
+    static final Result HELD = Result.of(USER, SCORE.orNull(), SUBSCORE.orNull(), NAME, METADATA);
+
     static final Result LEADERBOARD = RecordEndpoint.result(BoardAnswers.Settings.class);
 
     private static final Result LISTED = Result.of(Stream.concat(

@@ -39,7 +39,7 @@ final class UserScores {
     private static final Result SCORE = Result.of(
             Result.Member.of(LeaderboardFields.ID),
             Result.Member.of("season", Shapes.whole(1, 1)),
-            Result.Member.of("entry", Shapes.members("{\"user\":\"u1\",\"score\":120,\"subscore\":0}"))
+            Result.Member.of("entry", new Result.One(LeaderboardResults.HELD))
                     .described("The score, with its name and metadata."));
 
     static final List<Endpoint<Leaderboards>> ALL = List.of(
