@@ -52,7 +52,7 @@ class StripeAccountsTest {
     void twoTenantsWithKeysOfOneAccountBookItsFeeOnce() {
         join(shop, 0);
         join(shop, 1);
-        shop.assertLogged(ShopEvent.ProviderFirstUsed.class);
+
         shop.answer("feed Id[tenant=1", FEE);
         shop.answer("feed Id[tenant=0", FEE);
         shop.book();
@@ -148,5 +148,18 @@ class StripeAccountsTest {
     private void answerLater(String request, CallResult result) {
         shop.pass(Duration.ofMinutes(5));
         shop.answer(request, result);
+    }
+
+    @Test
+    void theFirstPaymentOpensTheBooksOfItsProvider() {
+        shop.submit(new SellerCommand.PutSeller(new Seller.Id(1, "s2"), "Maps", Shop.DOLLAR, 0, ""));
+        shop.submit(new ShopCommand.OpenPayment(
+                new Payment.Id(1, "p-2"),
+                new Payment.Buyer("u1", "https://shop.example/"),
+                List.of(new Order.Wanted("o-2", "s2", "30.00", "USD")),
+                "t2",
+                Psp.STRIPE_TEST.marked("s2"),
+                true));
+        shop.assertLogged(ShopEvent.ProviderFirstUsed.class);
     }
 }
