@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 /** The end user in the path of a request; also the answer to an erasure. */
 public record EndUser(
         @Tenant int tenant,
-        @Property(value = "The user.", example = "u1") String userId) implements RecordDocument {
+        @Property(value = "The end user.", example = "u1") String userId) implements RecordDocument {
     public static final String PATH = "/v1/users/{user_id}";
 
     /** An endpoint whose plan erases something of the user. */
