@@ -10,7 +10,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -22,7 +21,6 @@ import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -34,15 +32,18 @@ final class FriendsEndpoints {
 
     private static final String USER = "/v1/users/{user_id}";
     private static final String FRIEND = USER + "/friends/{friend_id}";
-    private static final Result PROFILE = Result.of(
-            Result.Member.of(FriendsFields.USER_ID),
-            Result.Member.of(FriendsFields.PROFILE_NAME).orNull(),
-            Result.Member.of(FriendsFields.METADATA));
 
     static final List<Endpoint<Friends>> ALL = List.of(
-            CONDITIONS.guard(putUser()),
-            ListUsers.endpoint(PROFILE),
-            findUser(),
+            CONDITIONS.guard(RecordEndpoint.put(401, USER, Endpoint.Scope.WRITE, "Creates or replaces a user's profile")
+                    .submits(
+                            UserProfile.class,
+                            UserProfile.class,
+                            (profile, request) -> Read.good(new PutUser(profile)),
+                            Answer.Success.DONE,
+                            Answer.Success.CREATED)),
+            ListUsers.ENDPOINT,
+            RecordEndpoint.get(402, USER, Endpoint.Scope.READ, "Reads a user's profile")
+                    .asks(FindUser.class, UserProfile.class),
             CONDITIONS.guard(withTerms(
                     RecordEndpoint.put(
                             403,
@@ -62,9 +63,7 @@ final class FriendsEndpoints {
                     .serves(
                             FindFriend.class,
                             form -> new Verb.Submit<Friends>(
-                                    Result.of(
-                                            Result.Member.of(FriendsFields.USER_ID),
-                                            Result.Member.of(FriendsFields.FRIEND_ID)),
+                                    RecordEndpoint.result(FindFriend.class),
                                     request -> form.read(request).intent(Unfriend::new))),
             RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
                     .asks(ListFriends.class, ListFriends.Page.class),
@@ -118,56 +117,11 @@ final class FriendsEndpoints {
         /** Routes the command that is made of the pair, and of whether the user is its first. */
         Read<Verb.Intent<Friends>> intent(BiFunction<Pair, Boolean, FriendsCommand> command) {
             return user.userId().equals(friendId)
-                    ? Read.bad(
-                            SAME_USER, FriendsFields.FRIEND_ID.name(), "user_id and friend_id must be different users")
+                    ? Read.bad(SAME_USER, "friend_id", "user_id and friend_id must be different users")
                     : Read.good(new Verb.Intent<>(
                             pair().toFirst(),
                             command.apply(pair(), pair().second().equals(friendId))));
         }
-    }
-
-    static UserId user(Request request) {
-        return new UserId(request.tenant(), request.get(FriendsFields.USER_ID));
-    }
-
-    static Route route(Request request) {
-        return Route.of(request.tenant(), request.get(FriendsFields.USER_ID));
-    }
-
-    private static Endpoint<Friends> putUser() {
-        return new Endpoint<>(
-                401,
-                Endpoint.Method.PUT,
-                USER,
-                Endpoint.Scope.WRITE,
-                "Creates or replaces a user's profile",
-                List.of(FriendsFields.USER_ID, FriendsFields.PROFILE_NAME, FriendsFields.METADATA),
-                Optional.empty(),
-                new Verb.Submit<>(
-                        PROFILE,
-                        List.of(Answer.Success.DONE, Answer.Success.CREATED),
-                        request -> Read.good(new Verb.Intent<>(route(request), new PutUser(profile(request))))));
-    }
-
-    private static UserProfile profile(Request request) {
-        return new UserProfile(
-                user(request),
-                request.find(FriendsFields.PROFILE_NAME),
-                UserProfile.texts(request.find(FriendsFields.METADATA).orElse(Map.of())));
-    }
-
-    private static Endpoint<Friends> findUser() {
-        return new Endpoint<>(
-                402,
-                Endpoint.Method.GET,
-                USER,
-                Endpoint.Scope.READ,
-                "Reads a user's profile",
-                List.of(FriendsFields.USER_ID),
-                Optional.empty(),
-                new Verb.Ask<>(
-                        PROFILE,
-                        request -> Read.good(new Verb.Inquiry<>(route(request), new FindUser(user(request))))));
     }
 
     private static Endpoint<Friends> step(int number, Relate.Move move, String summary) {

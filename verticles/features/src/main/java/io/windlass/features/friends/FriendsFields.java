@@ -4,9 +4,8 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import java.util.List;
-import java.util.Map;
 
-/** The fields of requests that concern users and their friends. */
+/** The fields of the requests that report and follow locations. Other requests are described records. */
 final class FriendsFields {
     /** The international mile. */
     static final double METRES_PER_MILE = 1_609.344;
@@ -20,10 +19,6 @@ final class FriendsFields {
     private static final FieldType<String> NAME = FieldTypes.name(FieldType.INVALID_FIELD);
 
     static final Field<String> USER_ID = Field.path("user_id", NAME, "u1");
-    static final Field<String> FRIEND_ID = Field.path("friend_id", NAME, "u2");
-    static final Field<String> PROFILE_NAME = Field.optional("name", FieldTypes.words(256), "Ann");
-    static final Field<Map<String, String>> METADATA =
-            Field.optional("metadata", FieldTypes.texts(16, 512), "{\"phone\":\"a\"}");
 
     /** The user of a live connection. */
     static final Field<String> WHO = Field.query("user", NAME, "u1");
@@ -35,8 +30,6 @@ final class FriendsFields {
             "locations",
             FieldTypes.list(LocationReport.TYPE, REPORTS_MAX),
             "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
-    static final Field<Long> FROM = Field.optionalQuery("from", new MomentType(), "2026-11-22T09:00:00Z");
-    static final Field<Long> TO = Field.optionalQuery("to", new MomentType(), "2026-11-23T09:00:00Z");
 
     private FriendsFields() {}
 

@@ -27,13 +27,13 @@ record ListUsers(
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
         implements Survey<List<UserProfile>>, RowLookup<Friends, List<UserProfile>> {
-    static Endpoint<Friends> endpoint(Result profile) {
-        Result page = Result.of(
-                Result.Member.of("users", Shapes.list(profile)),
-                Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
-        return RecordEndpoint.get(413, "/v1/users", Endpoint.Scope.READ, "Lists the users who have a profile")
-                .serves(ListUsers.class, form -> Pages.indexed(page, form::read));
-    }
+    private static final Result PAGE = Result.of(
+            Result.Member.of("users", Shapes.list(RecordEndpoint.result(UserProfile.class))),
+            Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
+
+    static final Endpoint<Friends> ENDPOINT = RecordEndpoint.get(
+                    413, "/v1/users", Endpoint.Scope.READ, "Lists the users who have a profile")
+            .serves(ListUsers.class, form -> Pages.indexed(PAGE, form::read));
 
     @Override
     public List<UserProfile> read(Friends committed, Moment now) {

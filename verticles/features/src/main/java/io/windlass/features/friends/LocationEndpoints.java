@@ -5,11 +5,13 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.signal.Conversation;
 import io.windlass.kernel.signal.LiveClient;
@@ -111,25 +113,25 @@ final class LocationEndpoints {
         ((LiveDesk) desk).report(request.tenant(), request.get(FriendsFields.LOCATIONS), nowNanos, onAnswer);
     }
 
+    private record HistoryRequest(
+            UserId user,
+            @Property(example = "2026-11-22T09:00:00Z") Optional<Long> fromNanos,
+            @Property(example = "2026-11-23T09:00:00Z") Optional<Long> toNanos) {
+
+        Verb.Inquiry<Friends> inquiry(Trails trails) {
+            return new Verb.Inquiry<>(
+                    Route.of(user.tenant(), user.userId()),
+                    new LocationHistory(
+                            user, fromNanos.orElse(0L), toNanos.orElse(Long.MAX_VALUE), POINTS_MAX, trails));
+        }
+    }
+
     private static Endpoint<Friends> history(Trails trails) {
-        return new Endpoint<>(
-                408,
-                Endpoint.Method.GET,
-                LOCATIONS_OF_USER,
-                Endpoint.Scope.READ,
-                "Reads a user's location history",
-                List.of(FriendsFields.USER_ID, FriendsFields.FROM, FriendsFields.TO),
-                Optional.empty(),
-                new Verb.Ask<>(
+        return RecordEndpoint.get(408, LOCATIONS_OF_USER, Endpoint.Scope.READ, "Reads a user's location history")
+                .reads(
+                        HistoryRequest.class,
                         LocationHistory.RESULT,
-                        request -> Read.good(new Verb.Inquiry<>(
-                                FriendsEndpoints.route(request),
-                                new LocationHistory(
-                                        FriendsEndpoints.user(request),
-                                        request.find(FriendsFields.FROM).orElse(0L),
-                                        request.find(FriendsFields.TO).orElse(Long.MAX_VALUE),
-                                        POINTS_MAX,
-                                        trails)))));
+                        (asked, request) -> Read.good(asked.inquiry(trails)));
     }
 
     private static Endpoint<Friends> erase() {

@@ -38,11 +38,12 @@ record ClientProperty(
 
     /** Its declaration in a request. */
     Field<Object> field(Field.Place place) {
+        FieldType<Object> type = new PropertyType(this, place != Field.Place.BODY && !form.isText());
         return new Field<>(
                 name,
                 place,
                 isRequired() ? Field.Presence.REQUIRED : Field.Presence.OPTIONAL,
-                new PropertyType(this, place != Field.Place.BODY && !form.isText()),
+                about.alternative() ? new FieldType.Alternative<>(type) : type,
                 form.example(),
                 missingCode());
     }

@@ -21,7 +21,7 @@ final class Forms {
     private static final int LIST_MAX = 100;
     private static final int NAME_CHARS_MAX = 256;
     private static final String NANOS = "Nanos";
-    private static final String TIME = "At" + NANOS;
+
     private static final String EMPTY_LIST = "[]";
 
     private Forms() {}
@@ -61,7 +61,7 @@ final class Forms {
     /** The component's name in snake_case; a time loses its suffix {@code Nanos}. */
     private static String name(Component component) {
         String name = component.declared().getName();
-        String told = name.endsWith(TIME) ? name.substring(0, name.length() - 5) : name;
+        String told = name.endsWith(NANOS) ? name.substring(0, name.length() - NANOS.length()) : name;
         return told.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
     }
 
@@ -110,7 +110,7 @@ final class Forms {
         }
 
         private ClientForm number() {
-            if (where.endsWith(TIME)) {
+            if (where.endsWith(NANOS)) {
                 return text(new TimeType(property.code()), TimeType::tell);
             }
             int places = property.places();

@@ -60,6 +60,9 @@ public @interface Property {
     /** Whether answers leave an empty {@code Optional} out, instead of writing {@code null}. */
     boolean omitted() default false;
 
+    /** Whether it excludes the example of another member, see {@link FieldType.Alternative}. */
+    boolean alternative() default false;
+
     /**
      * A custom parser for values that the other elements cannot describe. It needs a no-argument
      * constructor.

@@ -83,6 +83,12 @@ public record RecordEndpoint(int number, Endpoint.Method method, String path, Ac
         return endpoint(request, request.id().isPresent(), verb);
     }
 
+    /** Builds an endpoint that parses a request into {@code form}, whose command finds its route by itself. */
+    public <S, R> Endpoint<S> submits(
+            Class<R> form, Result answer, BiFunction<R, Request, Read<Verb.Intent<S>>> intent) {
+        return serves(form, bound -> new Verb.Submit<>(answer, read -> intent.apply(bound.read(read), read)));
+    }
+
     /**
      * Builds an endpoint that parses a request into {@code question} and answers it from committed
      * rows.
@@ -112,8 +118,13 @@ public record RecordEndpoint(int number, Endpoint.Method method, String path, Ac
     /** Builds an endpoint that parses a request into {@code form} and answers it by a plan that only reads. */
     public <S, R> Endpoint<S> reads(
             Class<R> form, Class<? extends Record> answer, BiFunction<R, Request, Plan<S>> plan) {
-        return serves(
-                form, bound -> new Verb.Ask<S>(result(answer), read -> Read.good(plan.apply(bound.read(read), read))));
+        return reads(form, result(answer), (made, request) -> Read.good(plan.apply(made, request)));
+    }
+
+    /** Builds an endpoint that parses a request into {@code form} and only reads, unless the form is inconsistent. */
+    public <S, R> Endpoint<S> reads(
+            Class<R> form, Result answer, BiFunction<R, Request, Read<? extends Verb.Asking<S>>> asking) {
+        return serves(form, bound -> new Verb.Ask<S>(answer, read -> asking.apply(bound.read(read), read)));
     }
 
     /** Builds an endpoint with the fields of {@code form} and any verb. */

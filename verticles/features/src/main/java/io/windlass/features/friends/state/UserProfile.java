@@ -3,6 +3,10 @@ package io.windlass.features.friends.state;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +19,32 @@ import java.util.TreeMap;
  * @param name the display name
  * @param metadata application-defined strings, sorted by name
  */
-public record UserProfile(UserId id, Optional<String> name, List<Text> metadata) implements Document {
+public record UserProfile(
+        UserId id,
+        @Property(max = 256, example = "Ann") Optional<String> name,
+
+        @Property(type = UserProfile.MetadataType.class, example = "{\"phone\":\"a\"}", defaultValue = "[]")
+        List<Text> metadata)
+        implements Document {
     public static final RecordTable<UserId, UserProfile> ROWS =
             RecordTable.of("users", UserId.class, UserProfile.class);
 
     /** One metadata entry. */
     public record Text(String name, String value) {}
+
+    private static final class MetadataType implements FieldType<List<Text>> {
+        private static final FieldType<Map<String, String>> TEXTS = FieldTypes.texts(16, 512);
+
+        @Override
+        public Read<List<Text>> read(String name, Object raw) {
+            return TEXTS.read(name, raw).then(byName -> Read.good(texts(byName)));
+        }
+
+        @Override
+        public Document schema() {
+            return TEXTS.schema();
+        }
+    }
 
     public static List<Text> texts(Map<String, String> byName) {
         return new TreeMap<>(byName)

@@ -1,13 +1,14 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.api.BoardRequests.Board;
+import io.windlass.features.leaderboard.api.BoardRequests.NewSettings;
+import io.windlass.features.leaderboard.api.BoardRequests.SeasonOfBoard;
+import io.windlass.features.leaderboard.api.BoardRequests.UserOfBoard;
 import io.windlass.features.leaderboard.board.BoardKeys;
-import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
-import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadNames;
@@ -15,6 +16,7 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.KeyEvent;
 import io.windlass.features.leaderboard.resp.RunBatch;
 import io.windlass.features.leaderboard.revocation.RevokeScores;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.spread.SpreadWrites;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -26,6 +28,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -38,57 +41,41 @@ public final class BoardEndpoints {
     private static final Preconditions CONDITIONS = new Preconditions("leaderboard", 0x0216);
 
     /** The leaderboard's own path has its entries, which change with every score. */
-    private static final String SETTINGS = "/settings";
+    private static final String SETTINGS = LeaderboardEndpoints.PATH + "/settings";
 
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
             RecordEndpoint.get(213, "/v1/leaderboards", Endpoint.Scope.READ, "Lists the leaderboards")
-                    .serves(
+                    .reads(
                             BoardList.class,
-                            form -> new Verb.Ask<>(
-                                    LeaderboardResults.LEADERBOARDS,
-                                    request -> Read.good(form.read(request).plan(request)))),
-            LeaderboardEndpoints.route(
-                    214,
-                    Endpoint.Method.GET,
-                    SETTINGS,
-                    Endpoint.Scope.READ,
-                    "Reads the settings of a leaderboard",
-                    new Verb.Ask<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::settings)),
-            CONDITIONS.guard(LeaderboardEndpoints.route(
-                    215,
-                    Endpoint.Method.PUT,
-                    SETTINGS,
-                    Endpoint.Scope.OPERATE,
-                    "Changes the settings of a leaderboard",
-                    new Verb.Submit<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::change),
-                    LeaderboardFields.OPERATOR,
-                    LeaderboardFields.TIE,
-                    LeaderboardFields.RESET,
-                    LeaderboardFields.TIME_ZONE)),
-            LeaderboardEndpoints.route(
-                    216,
-                    Endpoint.Method.DELETE,
-                    "",
-                    Endpoint.Scope.OPERATE,
-                    "Deletes a leaderboard with all its seasons",
-                    new Verb.Submit<>(LeaderboardResults.DELETED, BoardEndpoints::delete)),
-            LeaderboardEndpoints.route(
-                    217,
-                    Endpoint.Method.DELETE,
-                    "/users/{user}",
-                    Endpoint.Scope.OPERATE,
-                    "Removes a user from a season",
-                    new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove),
-                    LeaderboardFields.USER_PATH,
-                    LeaderboardFields.SEASON),
-            LeaderboardEndpoints.route(
-                    218,
-                    Endpoint.Method.POST,
-                    "/seasons/{season}/end",
-                    Endpoint.Scope.OPERATE,
-                    "Ends a season now and begins the next",
-                    new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end),
-                    LeaderboardFields.SEASON_PATH));
+                            LeaderboardResults.LEADERBOARDS,
+                            (list, request) -> Read.good(list.plan(request))),
+            RecordEndpoint.get(214, SETTINGS, Endpoint.Scope.READ, "Reads the settings of a leaderboard")
+                    .reads(Board.class, LeaderboardResults.LEADERBOARD, BoardEndpoints::settings),
+            CONDITIONS.guard(RecordEndpoint.put(
+                            215, SETTINGS, Endpoint.Scope.OPERATE, "Changes the settings of a leaderboard")
+                    .serves(
+                            NewSettings.class,
+                            form -> new Verb.Submit<>(
+                                    LeaderboardResults.LEADERBOARD, request -> change(form, request)))),
+            RecordEndpoint.delete(
+                            216,
+                            LeaderboardEndpoints.PATH,
+                            Endpoint.Scope.OPERATE,
+                            "Deletes a leaderboard with all its seasons")
+                    .submits(Board.class, RecordEndpoint.result(Board.class), BoardEndpoints::delete),
+            RecordEndpoint.delete(
+                            217,
+                            LeaderboardEndpoints.PATH + "/users/{user}",
+                            Endpoint.Scope.OPERATE,
+                            "Removes a user from a season")
+                    .submits(UserOfBoard.class, LeaderboardResults.REMOVED, BoardEndpoints::remove),
+            RecordEndpoint.post(
+                            218,
+                            LeaderboardEndpoints.PATH + "/seasons/{season}/end",
+                            Endpoint.Scope.OPERATE,
+                            "Ends a season now and begins the next")
+                    .submits(
+                            SeasonOfBoard.class, RecordEndpoint.result(BoardAnswers.Ended.class), BoardEndpoints::end));
 
     private BoardEndpoints() {}
 
@@ -106,9 +93,9 @@ public final class BoardEndpoints {
     }
 
     /** Reads the partition that decides changes, so that the entity tags are the same. */
-    private static Read<Verb.Inquiry<Leaderboards>> settings(Request request) {
-        int tenant = request.tenant();
-        String id = request.get(LeaderboardFields.ID);
+    private static Read<Verb.Inquiry<Leaderboards>> settings(Board board, Request request) {
+        int tenant = board.tenant();
+        String id = board.id();
         return Read.good(new Verb.Inquiry<>(
                 SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
                 (state, now) -> BoardAnswers.readSeason(
@@ -118,43 +105,35 @@ public final class BoardEndpoints {
                         row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))))));
     }
 
-    private static Read<Verb.Intent<Leaderboards>> change(Request request) {
+    /** A member that is null goes back to its default. */
+    private static Read<Verb.Intent<Leaderboards>> change(RecordRequest<NewSettings> form, Request request) {
+        NewSettings wanted = form.read(request);
+        Board board = wanted.board();
         return intent(new BoardCommand.ChangeLeaderboard(
-                request.tenant(),
-                request.get(LeaderboardFields.ID),
-                spread(request),
-                request.find(LeaderboardFields.OPERATOR),
-                request.find(LeaderboardFields.TIE),
-                request.find(LeaderboardFields.RESET),
-                request.find(LeaderboardFields.TIME_ZONE)));
+                board.tenant(),
+                board.id(),
+                board.spread(request),
+                wanted.operator(),
+                wanted.tie(),
+                Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
+                Optional.of(wanted.timeZone().orElse(Cron.UTC)).filter(any -> form.names(request, "time_zone"))));
     }
 
-    private static Read<Verb.Intent<Leaderboards>> delete(Request request) {
-        return intent(new BoardCommand.DeleteLeaderboard(
-                request.tenant(), request.get(LeaderboardFields.ID), spread(request)));
+    private static Read<Verb.Intent<Leaderboards>> delete(Board board, Request request) {
+        return intent(new BoardCommand.DeleteLeaderboard(board.tenant(), board.id(), board.spread(request)));
     }
 
-    private static Read<Verb.Intent<Leaderboards>> end(Request request) {
-        return intent(new BoardCommand.EndSeason(
-                request.tenant(),
-                request.get(LeaderboardFields.ID),
-                spread(request),
-                request.get(LeaderboardFields.SEASON_PATH)));
+    private static Read<Verb.Intent<Leaderboards>> end(SeasonOfBoard asked, Request request) {
+        Board board = asked.board();
+        return intent(new BoardCommand.EndSeason(board.tenant(), board.id(), board.spread(request), asked.season()));
     }
 
-    private static Read<Verb.Intent<Leaderboards>> remove(Request request) {
-        String user = request.get(LeaderboardFields.USER_PATH);
-        Player player = Player.of(request.tenant(), request.get(LeaderboardFields.ID), user);
+    private static Read<Verb.Intent<Leaderboards>> remove(UserOfBoard asked, Request request) {
         return Read.good(SpreadWrites.intent(
                 request,
-                user,
-                request.find(LeaderboardFields.SEASON),
-                new PlayerCommand.RemovePlayer(
-                        player, request.find(LeaderboardFields.SEASON), SpreadNames.has(request))));
-    }
-
-    private static long spread(Request request) {
-        return SpreadNames.has(request) ? OpenLeaderboard.NEXT : 0;
+                asked.user(),
+                asked.season(),
+                new PlayerCommand.RemovePlayer(asked.player(), asked.season(), SpreadNames.has(request))));
     }
 
     private static Read<Verb.Intent<Leaderboards>> intent(BoardCommand command) {

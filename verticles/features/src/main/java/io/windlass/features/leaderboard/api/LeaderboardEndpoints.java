@@ -1,37 +1,23 @@
 package io.windlass.features.leaderboard.api;
 
-import io.windlass.features.leaderboard.board.BoardKeys;
-import io.windlass.features.leaderboard.board.Leaderboard;
-import io.windlass.features.leaderboard.board.Leaderboard.Rules;
-import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
-import io.windlass.features.leaderboard.board.RankedBy;
-import io.windlass.features.leaderboard.board.Tie;
-import io.windlass.features.leaderboard.core.BoardAnswers.Partitioning;
-import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
-import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.ReportEvent;
 import io.windlass.features.leaderboard.core.ReportScore;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.ScoreReport;
-import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.spread.SpreadWrites;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
@@ -66,27 +52,13 @@ public final class LeaderboardEndpoints {
             REPORT);
 
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
-            new Endpoint<>(
-                    201,
-                    Endpoint.Method.POST,
-                    "/v1/leaderboards",
-                    Endpoint.Scope.OPERATE,
-                    "Creates a leaderboard",
-                    List.of(
-                            LeaderboardFields.NEW_ID,
-                            LeaderboardFields.OPERATOR,
-                            LeaderboardFields.TIE,
-                            LeaderboardFields.RESET,
-                            LeaderboardFields.PARTITION,
-                            LeaderboardFields.BACKEND,
-                            LeaderboardFields.ORDER,
-                            LeaderboardFields.TIME_ZONE,
-                            LeaderboardFields.RANGES),
-                    Optional.empty(),
-                    new Verb.Run<>(
-                            LeaderboardResults.LEADERBOARD,
-                            LeaderboardResults.DONE_OR_CREATED,
-                            LeaderboardEndpoints::readOpening)),
+            RecordEndpoint.post(201, "/v1/leaderboards", Endpoint.Scope.OPERATE, "Creates a leaderboard")
+                    .serves(
+                            NewBoard.class,
+                            form -> new Verb.Run<>(
+                                    LeaderboardResults.LEADERBOARD,
+                                    LeaderboardResults.DONE_OR_CREATED,
+                                    request -> form.read(request).plan(request))),
             SCORE,
             new Endpoint<>(
                     203,
@@ -119,64 +91,6 @@ public final class LeaderboardEndpoints {
         return Stream.of(ALL, RankEndpoints.ALL, RevocationEndpoints.ALL, BoardEndpoints.ALL, UserScores.ALL)
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
-    private static Read<Plan<Leaderboards>> readOpening(Request request) {
-        int tenant = request.tenant();
-        String id = request.get(LeaderboardFields.NEW_ID);
-        Partitioning partitioning = request.find(LeaderboardFields.PARTITION).orElse(Partitioning.SINGLE);
-        List<Long> bounds = request.find(LeaderboardFields.RANGES).orElse(List.of()).stream()
-                .sorted()
-                .distinct()
-                .toList();
-        if (bounds.isEmpty() == (partitioning == Partitioning.RANGE)) {
-            return Read.bad(FieldType.INVALID_FIELD, "ranges", "partition range needs ranges, and no other takes them");
-        }
-        boolean isSpread = partitioning != Partitioning.SINGLE;
-        boolean isOutside = request.find(LeaderboardFields.BACKEND).orElse(false);
-        if (isSpread && isOutside) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, LeaderboardFields.BACKEND.name(), "backend redis needs partition single");
-        }
-        RankedBy apart = isSpread ? RankedBy.ALL_PARTITIONS : RankedBy.PARTITION;
-        RankedBy by = isOutside ? RankedBy.ENGINE : apart;
-        Tie usual = by == RankedBy.PARTITION ? Rules.USUAL.tie() : Tie.SHARED;
-        Tie tie = request.find(LeaderboardFields.TIE).orElse(usual);
-        if (by != RankedBy.PARTITION && tie != Tie.SHARED) {
-            return new Read.Bad<>(LeaderboardFields.TIE_NOT_SHARED);
-        }
-        Operator operator = request.find(LeaderboardFields.OPERATOR).orElse(Rules.USUAL.operator());
-        OpenLeaderboard command = new OpenLeaderboard(
-                tenant,
-                new Rules(operator, tie, by),
-                isSpread ? OpenLeaderboard.NEXT : 0,
-                id,
-                request.find(LeaderboardFields.RESET).orElse(""));
-        BoardCommand.CreateLeaderboard creation = new BoardCommand.CreateLeaderboard(
-                command,
-                request.find(LeaderboardFields.ORDER).orElse(false),
-                request.find(LeaderboardFields.TIME_ZONE).orElse(Cron.UTC));
-        Route home = Route.of(tenant, id);
-        return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds))
-                .then(() -> bounds.isEmpty()
-                        ? Plan.submit(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())
-                        : SpreadWrites.openRanges(request, creation, bounds, partitions)));
-    }
-
-    private static Finding<Leaderboards> mayOpen(
-            Leaderboards state, BoardCommand.CreateLeaderboard creation, List<Long> bounds) {
-        OpenLeaderboard command = creation.opening();
-        if (command.rules().isOutside() && !state.sets().isThere()) {
-            return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
-        }
-        Optional<Leaderboard> taken = state.find(BoardKeys.name(command.tenant(), command.id()))
-                .filter(existing -> command.rules().isSpread())
-                .filter(existing -> !existing.rules().isSpread());
-        return new Finding.Found<>(taken.map(existing ->
-                        command.differences(state, existing, creation.isAscending(), creation.zone(), bounds))
-                .map(differs -> Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write))
-                .orElse(Answer.done()));
     }
 
     private static Read<Verb.Intent<Leaderboards>> readReport(Request request) {

@@ -50,11 +50,7 @@ final class LeaderboardResults {
             Member.of("leaderboards", Shapes.list(LISTED)),
             Member.of("next_cursor", Shapes.text("chess")).orNull());
 
-    static final Result DELETED = Result.of(ID);
-
     static final Result REMOVED = Result.of(USER);
-
-    static final Result ENDED = RecordEndpoint.result(BoardAnswers.Ended.class);
 
     static final Result SCORED =
             Result.of(USER, SCORE, SUBSCORE, Member.of("position", Shapes.position()), RANK.usually());

@@ -22,7 +22,8 @@ public final class BoardAnswers {
 
     private BoardAnswers() {}
 
-    enum Order implements StoredCode {
+    /** Whether the highest or the lowest score wins. */
+    public enum Order implements StoredCode {
         @Code(1)
         DESC,
         @Code(2)
@@ -46,7 +47,8 @@ public final class BoardAnswers {
         }
     }
 
-    enum Backend implements StoredCode {
+    /** The engine that computes the ranks. */
+    public enum Backend implements StoredCode {
         @Code(1)
         EMBEDDED,
         @Code(2)

@@ -1,7 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.features.leaderboard.board.Operator;
-import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Document;
@@ -12,6 +10,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +23,11 @@ import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The fields of requests to leaderboards, each declared once. */
+/** The fields of the requests that report, read and revoke scores. Other requests are described records. */
 public final class LeaderboardFields {
     public static final String INVALID_ID = "invalid-id";
     public static final String INVALID_POSITION = "invalid-position";
+    public static final int SEASONS_MAX = 1 << 24;
     static final int LIMIT_MAX = 1_000;
 
     static final int RESET_CHARS_MAX = 1_000;
@@ -41,24 +41,8 @@ public final class LeaderboardFields {
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
     private static final FieldType<Long> SCORE_TYPE = FieldTypes.whole(Long.MIN_VALUE, Long.MAX_VALUE);
 
-    public static final Field<String> NEW_ID = Field.body("id", ID_TYPE, "chess");
-    public static final Field<Operator> OPERATOR =
-            Field.optional("operator", FieldTypes.choice(List.of(Operator.values()), Operator::word), "incr");
-    public static final Field<Tie> TIE =
-            Field.optional("tie", FieldTypes.choice(List.of(Tie.values()), Tie::word), "first");
-
-    public static final Field<String> RESET = Field.optional(
-            "reset", new Clearable<>(LeaderboardFields::reset, "", "string", RESET_CHARS_MAX), "0 0 1 * *");
-
-    public static final Field<String> TIME_ZONE = Field.optional(
-            "time_zone", new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0), "Europe/Berlin");
-
-    /** Whether the lowest score wins. */
-    public static final Field<Boolean> ORDER = Field.optional(
-            "order", FieldTypes.choice(List.of(false, true), isAscending -> isAscending ? "asc" : "desc"), "desc");
-
-    public static final Malformed TIE_NOT_SHARED = new Malformed(
-            FieldType.INVALID_FIELD, TIE.name(), "partition hash or range and backend redis need tie shared");
+    public static final Malformed TIE_NOT_SHARED =
+            new Malformed(FieldType.INVALID_FIELD, "tie", "partition hash or range and backend redis need tie shared");
 
     public static final Field<String> NAME = Field.optional(
             "name", new Clearable<>(FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX), "Ann");
@@ -66,25 +50,10 @@ public final class LeaderboardFields {
             "metadata", new Clearable<>(LeaderboardFields::metadata, List.of(), "object", 0), "{\"car\":\"red\"}");
 
     /** The cursor of the list of seasons: the first season of the page. */
-    public static final Field<Long> SEASON_CURSOR = Field.optionalQuery("cursor", FieldTypes.digits(1, 1 << 24), "1");
+    public static final Field<Long> SEASON_CURSOR =
+            Field.optionalQuery("cursor", FieldTypes.digits(1, SEASONS_MAX), "1");
 
-    public static final Field<Long> SEASON_PATH = Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
-
-    public static final Field<BoardAnswers.Partitioning> PARTITION = Field.optional(
-            "partition",
-            FieldTypes.choice(List.of(BoardAnswers.Partitioning.values()), BoardAnswers.Partitioning::word),
-            "single");
-
-    public static final Field<List<Long>> RANGES =
-            Field.optional("ranges", new FieldType.Alternative<>(FieldTypes.list(SCORE_TYPE, 100)), "[100,1000]");
-
-    /** Whether an external engine computes the ranks. */
-    public static final Field<Boolean> BACKEND = Field.optional(
-            "backend",
-            FieldTypes.choice(List.of(false, true), isOutside -> isOutside ? "redis" : "embedded"),
-            "embedded");
-
-    public static final Field<Long> SEASON = Field.optionalQuery("season", FieldTypes.digits(1, 1 << 24), "1");
+    public static final Field<Long> SEASON = Field.optionalQuery("season", FieldTypes.digits(1, SEASONS_MAX), "1");
 
     public static final Field<String> ID = Field.path("id", ID_TYPE, "chess");
     public static final Field<String> USER = Field.body("user", ID_TYPE, "u1");
@@ -152,6 +121,20 @@ public final class LeaderboardFields {
                 out.text("type", "string");
                 out.text("pattern", PATTERN.pattern());
             };
+        }
+    }
+
+    /** The type of a cron expression. */
+    public static final class ResetType extends NamedType<String> {
+        ResetType() {
+            super(new Clearable<>(LeaderboardFields::reset, "", "string", RESET_CHARS_MAX));
+        }
+    }
+
+    /** The type of the name of a time zone. */
+    public static final class ZoneType extends NamedType<String> {
+        ZoneType() {
+            super(new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0));
         }
     }
 

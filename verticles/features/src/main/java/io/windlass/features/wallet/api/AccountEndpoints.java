@@ -1,38 +1,27 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Metadata;
-import io.windlass.features.wallet.ledger.Stripes;
-import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
-import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
-import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The endpoints of accounts. */
 final class AccountEndpoints {
@@ -51,66 +40,29 @@ final class AccountEndpoints {
 
     static final List<Endpoint<Wallets>> ALL = List.of(
             open(),
-            WalletEndpoints.get(
-                    102,
-                    PATH,
-                    "Reads an account",
-                    List.of(WalletFields.ACCOUNT_ID),
-                    new Verb.Ask<>(
+            RecordEndpoint.get(102, PATH, Endpoint.Scope.READ, "Reads an account")
+                    .reads(
+                            AccountRequest.class,
                             WalletResults.ACCOUNT,
-                            request -> ask(request, WalletDocuments::account, StripedAccount::document))),
-            WalletEndpoints.get(
-                    103,
-                    PATH + "/balance",
-                    "Reads the current or historical balances of an account",
-                    List.of(WalletFields.ACCOUNT_ID, HistoryFields.AT_TIME, HistoryFields.AT_POSITION),
-                    new Verb.Ask<>(WalletResults.BALANCE, AccountEndpoints::balance)),
-            action(
-                    104,
-                    "/freeze",
-                    "Freezes an account for debits, credits or both",
-                    List.of(WalletFields.DIRECTION, WalletFields.REASON),
-                    AccountEndpoints::freeze),
-            action(105, "/unfreeze", "Unfreezes an account", List.of(WalletFields.REASON), AccountEndpoints::unfreeze),
-            action(
-                    106,
-                    "/close",
-                    "Closes an empty account permanently",
-                    List.of(),
-                    (request, target) -> new AccountCommand.CloseAccount(target)),
-            action(
-                    107,
-                    "/limit",
-                    "Sets the overdraft limit of a customer account",
-                    List.of(WalletFields.LIMIT),
-                    (request, target) -> new AccountCommand.SetLimit(target, request.get(WalletFields.LIMIT))));
+                            (asked, request) ->
+                                    Read.good(asked.ask(request, WalletDocuments::account, StripedAccount::document))),
+            RecordEndpoint.get(
+                            103,
+                            PATH + "/balance",
+                            Endpoint.Scope.READ,
+                            "Reads the current or historical balances of an account")
+                    .reads(BalanceRequest.class, WalletResults.BALANCE, BalanceRequest::balance),
+            operation(
+                    104, "/freeze", "Freezes an account for debits, credits or both", AccountEdit.FreezeRequest.class),
+            operation(105, "/unfreeze", "Unfreezes an account", AccountEdit.UnfreezeRequest.class),
+            operation(106, "/close", "Closes an empty account permanently", AccountEdit.CloseRequest.class),
+            operation(107, "/limit", "Sets the overdraft limit of a customer account", AccountEdit.LimitRequest.class));
 
-    static final Endpoint<Wallets> SET_METADATA = new Endpoint<>(
-            135,
-            Endpoint.Method.POST,
-            PATH + "/metadata",
-            Endpoint.Scope.WRITE,
-            "Replaces the metadata of an account",
-            List.of(
-                    WalletFields.ACCOUNT_ID,
-                    WalletFields.NEW_METADATA,
-                    WalletFields.IF_VERSION,
-                    Preconditions.IF_MATCH),
-            Optional.empty(),
-            change((request, target) ->
-                    new AccountCommand.SetMetadata(target, request.get(WalletFields.NEW_METADATA))));
+    static final Endpoint<Wallets> SET_METADATA = change(
+            RecordEndpoint.post(135, PATH + "/metadata", Endpoint.Scope.WRITE, "Replaces the metadata of an account"),
+            AccountEdit.MetadataRequest.class);
 
     private AccountEndpoints() {}
-
-    /** Renders the response body for an existing account. */
-    private interface Rendering {
-        Document of(Wallets state, WalletAccount account, Moment now);
-    }
-
-    /** Makes a command for an account. */
-    private interface Action {
-        AccountCommand of(Request request, AccountCommand.Target target);
-    }
 
     private static Endpoint<Wallets> open() {
         return new Endpoint<>(
@@ -158,61 +110,17 @@ final class AccountEndpoints {
                 request, new OpenAccount(tenant, accountId, currency.get().number(), kind, units, metadata)));
     }
 
-    private static Endpoint<Wallets> action(
-            int number, String path, String summary, List<Field<?>> own, Action action) {
-        List<Field<?>> fields = new ArrayList<>(List.<Field<?>>of(WalletFields.ACCOUNT_ID));
-        fields.addAll(own);
-        fields.add(WalletFields.IF_VERSION);
-        return new Endpoint<>(
-                number,
-                Endpoint.Method.POST,
-                PATH + path,
-                Endpoint.Scope.OPERATE,
-                summary,
-                Preconditions.withIfMatch(fields),
-                Optional.empty(),
-                change(action));
+    private static Endpoint<Wallets> operation(
+            int number, String path, String summary, Class<? extends AccountEdit> form) {
+        return change(RecordEndpoint.post(number, PATH + path, Endpoint.Scope.OPERATE, summary), form);
     }
 
-    private static Verb.Run<Wallets> change(Action action) {
-        return new Verb.Run<>(
+    private static Endpoint<Wallets> change(RecordEndpoint route, Class<? extends AccountEdit> form) {
+        return Preconditions.withIfMatch(route.runs(
+                form,
                 WalletResults.ACCOUNT,
-                request -> Read.good(StripedChange.of(request, target -> action.of(request, target))));
-    }
-
-    private static AccountCommand freeze(Request request, AccountCommand.Target target) {
-        return new AccountCommand.FreezeAccount(
-                target,
-                request.get(WalletFields.DIRECTION),
-                request.find(WalletFields.REASON).orElse(""));
-    }
-
-    private static AccountCommand unfreeze(Request request, AccountCommand.Target target) {
-        return new AccountCommand.UnfreezeAccount(
-                target, request.find(WalletFields.REASON).orElse(""));
-    }
-
-    private static Read<Verb.Asking<Wallets>> balance(Request request) {
-        boolean isPast = request.find(HistoryFields.AT_TIME).isPresent()
-                || request.find(HistoryFields.AT_POSITION).isPresent();
-        return isPast
-                ? HistoryEndpoints.balance(request, false)
-                : ask(request, WalletDocuments::balance, StripedAccount::sum);
-    }
-
-    private static Read<Verb.Asking<Wallets>> ask(
-            Request request, Rendering rendering, Function<StripedAccount, Document> ofStripes) {
-        String accountId = request.get(WalletFields.ACCOUNT_ID);
-        int tenant = request.tenant();
-        if (Catalog.isStriped(request, accountId)) {
-            Plan<Wallets> plan = partitions -> StripedAccount.read(Wallets.name(tenant, accountId), partitions)
-                    .map(account -> Answer.done(ofStripes.apply(account)));
-            return Read.good(plan);
-        }
-        Question<Wallets> question = (state, now) -> new Finding.Found<>(state.find(tenant, accountId)
-                .map(row -> Answer.done(rendering.of(state, row, now)))
-                .orElse(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)));
-        return Read.good(Stripes.unlessStriped(tenant, accountId, question));
+                Answer.Success.DONE,
+                (asked, request) -> Read.good(StripedChange.of(asked, request))));
     }
 
     private static <T> Read<T> invalid(Field<?> field, String detail) {

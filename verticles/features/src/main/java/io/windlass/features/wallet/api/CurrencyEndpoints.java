@@ -15,21 +15,15 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** The endpoints of currencies. */
 final class CurrencyEndpoints {
-    private static final Question<Wallets> LIST = (state, now) -> new Finding.Found<>(Answer.done(currencies(state)));
 
     static final List<Endpoint<Wallets>> ALL = List.of(
-            WalletEndpoints.get(
-                    121,
-                    "/v1/currencies",
-                    "Lists the currencies",
-                    List.of(),
-                    new Verb.Ask<>(
-                            RecordEndpoint.result(Listed.class),
-                            request -> Read.good(new Verb.Inquiry<>(Route.lowest(request.tenant()), LIST)))),
+            RecordEndpoint.get(121, "/v1/currencies", Endpoint.Scope.READ, "Lists the currencies")
+                    .asks(ListCurrencies.class, Listed.class),
             RecordEndpoint.put(122, "/v1/currencies/{code}", Endpoint.Scope.OPERATE, "Registers a currency")
                     .serves(
                             NewCurrency.class,
@@ -46,11 +40,15 @@ final class CurrencyEndpoints {
             @Property List<CurrencyDocument> currencies)
             implements RecordDocument {}
 
-    private static Listed currencies(Wallets state) {
-        List<CurrencyDocument> all = state.allCurrencies().stream()
-                .map(row -> CurrencyDocument.of(row, state.nameOf(row)))
-                .toList();
-        return new Listed(state.registry().edition(), state.registry().number(), all);
+    private record ListCurrencies() implements Question<Wallets> {
+        @Override
+        public Finding<Wallets> ask(Wallets state, Moment now) {
+            List<CurrencyDocument> all = state.allCurrencies().stream()
+                    .map(row -> CurrencyDocument.of(row, state.nameOf(row)))
+                    .toList();
+            return new Finding.Found<>(Answer.done(
+                    new Listed(state.registry().edition(), state.registry().number(), all)));
+        }
     }
 
     private record NewCurrency(

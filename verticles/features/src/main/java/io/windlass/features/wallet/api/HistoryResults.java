@@ -1,9 +1,6 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.history.BalancesQuery;
 import io.windlass.features.wallet.history.EventCut;
-import io.windlass.features.wallet.history.HistoryFields;
-import io.windlass.features.wallet.history.PrefixSum;
 import io.windlass.features.wallet.history.Statement;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.kernel.field.Result;
@@ -12,7 +9,7 @@ import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 
-/** The bodies of answers about the past, each declared once. */
+/** The schemas of pages whose rows a partition renders, so that any node can pass them on. */
 final class HistoryResults {
     private static final Member NEXT =
             Member.of("next_cursor", Shapes.text("^[A-Za-z0-9_-]+$", "AQ")).orNull();
@@ -49,20 +46,11 @@ final class HistoryResults {
             Member.of("closing", new Result.One(BALANCE)),
             NEXT);
 
-    static final Result BALANCES = Result.of(
-            Member.of("cut", new Result.Value(HistoryFields.CUT.type(), "[\"1:4\"]")),
-            Member.of("balances", Shapes.list(WalletResults.BALANCE)),
-            Member.of("missing", new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
-            Member.of("in_transit", Shapes.list(RecordEndpoint.result(BalancesQuery.TransitBalance.class))));
-
-    static final Result SUMS = Result.of(
-            Member.of("sums", Shapes.list(RecordEndpoint.result(PrefixSum.CurrencySum.class))),
-            Member.of("cut", new Result.Value(EventCut.TEXT, "1:5,2:44")));
-
     static final Result HOLDS = Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
 
-    private static final Member CUT = Member.of("cut", new Result.Value(EventCut.INSIDE, "1:5,2:44"));
-    private static final Member NEXT_CUTS = Member.of("next_cursor", new Result.Value(EventCut.BETWEEN, "1:5-1:9"))
+    private static final Member CUT = Member.of("cut", new Result.Value(new EventCut.Inside(), "1:5,2:44"));
+    private static final Member NEXT_CUTS = Member.of(
+                    "next_cursor", new Result.Value(new EventCut.Between(), "1:5-1:9"))
             .orNull();
 
     static final Result EVENTS = new Result(

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.HoldList;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.Hold;
@@ -13,6 +12,7 @@ import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -28,6 +28,8 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Event;
@@ -62,18 +64,13 @@ final class HoldEndpoints {
                             WalletResults.HOLD,
                             List.of(Answer.Success.CREATED, Answer.Success.PENDING),
                             HoldEndpoints::place)),
-            WalletEndpoints.get(
-                    137,
-                    PATH,
-                    "Lists the open holds, of all accounts or of one payer",
-                    List.of(HistoryFields.ACCOUNT, HistoryFields.LIMIT, HistoryFields.HOLDS_CURSOR),
-                    new Verb.Ask<>(HistoryResults.HOLDS, request -> Read.good(new HoldList(request)))),
-            WalletEndpoints.get(
-                    132,
-                    ONE,
-                    "Reads a hold",
-                    List.of(WalletFields.HOLD_ID, WalletFields.HOLDER_QUERY),
-                    new Verb.Ask<>(WalletResults.HOLD_FOUND, HoldEndpoints::lookUp)),
+            RecordEndpoint.get(137, PATH, Endpoint.Scope.READ, "Lists the open holds, of all accounts or of one payer")
+                    .reads(
+                            HoldList.HoldsRequest.class,
+                            HistoryResults.HOLDS,
+                            (asked, request) -> Read.good(new HoldList(asked))),
+            RecordEndpoint.get(132, ONE, Endpoint.Scope.READ, "Reads a hold")
+                    .reads(HoldRequest.class, WalletResults.HOLD_FOUND, (asked, request) -> Read.good(asked.inquiry())),
             post(
                     133,
                     ONE + "/capture",
@@ -170,11 +167,15 @@ final class HoldEndpoints {
                 : Route.of(request.tenant(), from, to);
     }
 
-    private static Read<Verb.Inquiry<Wallets>> lookUp(Request request) {
-        String from = request.get(WalletFields.HOLDER_QUERY);
-        CommandId id = CommandId.of(request.get(WalletFields.HOLD_ID));
-        return Read.good(new Verb.Inquiry<>(
-                Route.of(request.tenant(), from), new HoldById(Hold.Id.of(request.tenant(), from, id))));
+    private record HoldRequest(
+            @Tenant int tenant,
+            @Described.HoldName String holdId,
+            @Described.AccountName String fromAccount) {
+
+        Verb.Inquiry<Wallets> inquiry() {
+            return new Verb.Inquiry<>(
+                    Route.of(tenant, fromAccount), new HoldById(Hold.Id.of(tenant, fromAccount, CommandId.of(holdId))));
+        }
     }
 
     /** Asks for the state of a hold, however old. */

@@ -5,7 +5,6 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Remark;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountState;
@@ -25,7 +24,6 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Changes an account that may be striped. The sum of the stripes decides about {@code if_version}
@@ -34,28 +32,26 @@ import java.util.function.Function;
 final class StripedChange implements Plan<Wallets> {
     private static final Answer CHANGED = Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED);
 
-    private final Function<AccountCommand.Target, AccountCommand> action;
+    private final AccountEdit asked;
     private final AccountCommand.Target target;
     private final Id128 name;
     private final boolean isStriped;
     private final Request request;
     private AccountCommand command;
 
-    private StripedChange(Request request, long ifVersion, Function<AccountCommand.Target, AccountCommand> action) {
-        String accountId = request.get(WalletFields.ACCOUNT_ID);
-
-        this.action = action;
+    private StripedChange(AccountEdit asked, Request request, long ifVersion) {
+        String accountId = asked.account().accountId();
+        this.asked = asked;
         this.request = request;
         this.target = new AccountCommand.Target(request.tenant(), ifVersion, accountId);
         this.name = Wallets.name(request.tenant(), accountId);
         this.isStriped = Catalog.of(request).isStriped(name);
-        this.command = action.apply(target);
+        this.command = asked.command(target);
     }
 
-    /** The plan of a request to an existing account; {@code action} makes its command. */
-    static Plan<Wallets> of(Request request, Function<AccountCommand.Target, AccountCommand> action) {
-        long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
-        StripedChange change = new StripedChange(request, ifVersion, action);
+    static Plan<Wallets> of(AccountEdit asked, Request request) {
+        long ifVersion = asked.ifVersion().orElse(AccountCommand.ANY_VERSION);
+        StripedChange change = new StripedChange(asked, request, ifVersion);
         if (change.command instanceof AccountCommand.FreezeAccount freeze
                 && freeze.direction() == Direction.ALL
                 && !request.writes(Remark.FORMAT)) {
@@ -71,7 +67,7 @@ final class StripedChange implements Plan<Wallets> {
             boolean isSame = Preconditions.hold(tags.get(), account.document())
                     && (ifVersion == AccountCommand.ANY_VERSION || ifVersion == version);
             return isSame
-                    ? Plan.submit(new StripedChange(request, version, action).intent())
+                    ? Plan.submit(new StripedChange(asked, request, version).intent())
                             .recover(StripedChange::asPrecondition)
                     : Plan.refuse(CHANGED);
         });
@@ -138,7 +134,7 @@ final class StripedChange implements Plan<Wallets> {
                 return Answer.rejected(WalletRejection.VERSION_MISMATCH, out -> out.number("version", version));
             }
             // Every other change passes the home stripe, so its version detects one in between.
-            command = action.apply(
+            command = asked.command(
                     new AccountCommand.Target(target.tenant(), account.home().version(), target.accountId()));
         }
         return closes()

@@ -1,13 +1,14 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.InTransit;
+import io.windlass.features.wallet.history.PastCut;
 import io.windlass.features.wallet.history.PastTrialBalance;
 import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferList;
 import io.windlass.features.wallet.history.TransferSearch;
 import io.windlass.features.wallet.history.TrialBalance;
 import io.windlass.features.wallet.history.WantedPayment;
+import io.windlass.features.wallet.history.WantedPayment.PaymentRequest;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
@@ -35,6 +36,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.time.LocalDate;
@@ -63,39 +65,46 @@ final class TransferEndpoints {
             dated(112, "/v1/transfers", DATING),
             batch(),
             datedBatch(),
-            WalletEndpoints.get(
-                    120,
-                    "/v1/transfers",
-                    "Finds transfers, captures and legs by account, id, reference or time",
-                    TransferList.FIELDS,
-                    new Verb.Ask<>(HistoryResults.TRANSFERS, TransferList::read)),
-            WalletEndpoints.get(
-                    114,
-                    "/v1/transfers/{transaction_id}",
-                    "Reads a transfer, a capture or a group",
-                    WantedPayment.FIELDS,
-                    new Verb.Ask<>(WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp)),
-            WalletEndpoints.get(
-                    115,
-                    "/v1/audit/trial-balance",
-                    "Computes the trial balance of every currency, now, at a cut" + " or at a time",
-                    List.of(HistoryFields.AT_CUT, HistoryFields.AT_TIME),
-                    new Verb.Scan<>(
-                            WalletResults.TRIAL_BALANCE,
-                            request -> new TrialBalance(request.tenant()),
-                            PastTrialBalance::of)),
-            WalletEndpoints.get(
-                    116,
-                    "/v1/transfers/{transaction_id}/phases",
-                    "Shows the phases of a transfer",
-                    WantedPayment.FIELDS,
-                    new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
-            WalletEndpoints.get(
-                    117,
-                    "/v1/audit/in-transit",
-                    "Lists the transfers in transit between partitions",
-                    List.of(),
-                    new Verb.Scan<>(WalletResults.IN_TRANSIT, request -> new InTransit(request.tenant()))),
+            RecordEndpoint.get(
+                            120,
+                            "/v1/transfers",
+                            Endpoint.Scope.READ,
+                            "Finds transfers, captures and legs by account, id, reference or time")
+                    .reads(TransferList.TransfersRequest.class, HistoryResults.TRANSFERS, TransferList::read),
+            RecordEndpoint.get(
+                            114,
+                            "/v1/transfers/{transaction_id}",
+                            Endpoint.Scope.READ,
+                            "Reads a transfer, a capture or a group")
+                    .reads(PaymentRequest.class, WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp),
+            RecordEndpoint.get(
+                            115,
+                            "/v1/audit/trial-balance",
+                            Endpoint.Scope.READ,
+                            "Computes the trial balance of every currency, now, at a cut or at a time")
+                    .serves(
+                            PastCut.CutParameters.class,
+                            form -> new Verb.Scan<>(
+                                    RecordEndpoint.result(TrialBalance.Books.class),
+                                    request -> new TrialBalance(request.tenant()),
+                                    request -> PastTrialBalance.of(form.read(request), request))),
+            RecordEndpoint.get(
+                            116,
+                            "/v1/transfers/{transaction_id}/phases",
+                            Endpoint.Scope.READ,
+                            "Shows the phases of a transfer")
+                    .reads(
+                            PaymentRequest.class,
+                            Phases.TransferPhases.class,
+                            (asked, request) -> TransferSearch.of(asked, request, new ShowPhases(), Optional.empty())),
+            RecordEndpoint.get(
+                            117,
+                            "/v1/audit/in-transit",
+                            Endpoint.Scope.READ,
+                            "Lists the transfers in transit between partitions")
+                    .serves(
+                            InTransit.class,
+                            form -> new Verb.Scan<>(RecordEndpoint.result(InTransit.Shown.class), form::read)),
             new Endpoint<>(
                     118,
                     Endpoint.Method.POST,
@@ -230,16 +239,12 @@ final class TransferEndpoints {
                                 : new TransferAcross(transfer, partition, isAwaited)));
     }
 
-    private static Read<Verb.Asking<Wallets>> lookUp(Request request) {
+    private static Read<Verb.Asking<Wallets>> lookUp(PaymentRequest asked, Request request) {
         return Read.good(TransferSearch.of(
+                asked,
                 request,
                 new ShowTransfer(),
-                Optional.of(found ->
-                        Answer.done(found.document(request.get(WalletFields.FROM_QUERY), request.principal())))));
-    }
-
-    private static Read<Verb.Asking<Wallets>> phases(Request request) {
-        return Read.good(TransferSearch.of(request, new ShowPhases(), Optional.empty()));
+                Optional.of(found -> Answer.done(found.document(asked.fromAccount(), request.principal())))));
     }
 
     private record ShowTransfer() implements TransferSearch.Reader<Answer> {

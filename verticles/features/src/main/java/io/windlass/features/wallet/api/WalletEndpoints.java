@@ -8,10 +8,8 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The wallet's public interface, in the order it is documented. */
@@ -28,11 +26,6 @@ public final class WalletEndpoints {
             .toList();
 
     private WalletEndpoints() {}
-
-    static Endpoint<Wallets> get(int number, String path, String summary, List<Field<?>> fields, Verb<Wallets> verb) {
-        return new Endpoint<>(
-                number, Endpoint.Method.GET, path, Endpoint.Scope.READ, summary, fields, Optional.empty(), verb);
-    }
 
     /** Stands for a request whose command older nodes would misread. */
     static Read<Verb.Intent<Wallets>> tooNew(Request request) {

@@ -1,12 +1,8 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.history.EventCut;
-import io.windlass.features.wallet.history.InTransit;
-import io.windlass.features.wallet.history.TrialBalance;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.ledger.AccountDocument;
 import io.windlass.features.wallet.ledger.Described;
-import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.kernel.answer.Answer;
@@ -98,12 +94,6 @@ final class WalletResults {
                                     Member.of(WalletFields.DESCRIPTION).sometimes(),
                                     Member.of(WalletFields.METADATA).sometimes())))));
 
-    static final Result PHASES = Result.of(
-            Member.of(WalletFields.TRANSACTION_ID),
-            Member.of("protocol", Shapes.words(List.of("local", "saga", "tcc"))),
-            Member.of("rows", Shapes.list(RecordEndpoint.result(Phases.Row.class))));
-
-    static final Result IN_TRANSIT = RecordEndpoint.result(InTransit.Shown.class);
     static final Result HOLD = RecordEndpoint.result(HoldDocument.Shown.class);
 
     /** A hold that is looked up, which may have been refused. */
@@ -112,12 +102,6 @@ final class WalletResults {
 
     static final Result CAPTURE =
             extended(TRANSFER, Member.of(WalletFields.HOLD_ID), amount("amount", "5.00"), amount("remaining", "20.00"));
-
-    static final Result TRIAL_BALANCE = Result.of(
-            Member.of("balanced", Shapes.flag(true)),
-            Member.of("partitions", Shapes.list(RecordEndpoint.result(TrialBalance.PartitionSums.class))),
-            Member.of("cut", new Result.Value(EventCut.TEXT, "1:5,2:44")),
-            Member.of("totals", Shapes.list(RecordEndpoint.result(TrialBalance.Total.class))));
 
     /** The successes of a PUT: created the first time, done when repeated. */
     static final List<Answer.Success> DONE_OR_CREATED = List.of(Answer.Success.DONE, Answer.Success.CREATED);

@@ -1,16 +1,19 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.Described;
+import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -18,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Lists accounts in the order in which they were opened, one partition after the other. That order
@@ -29,6 +34,9 @@ public final class AccountList implements Plan<Wallets> {
 
     /** The steps after which a page ends, full or not. The last step in a partition does not count. */
     private static final int STEPS_MAX = 20;
+
+    /** A prefix with more accounts than these fills a page quickly without the index. */
+    private static final int INDEXED_MAX = 1 << 16;
 
     private static final int NUMBER_BITS = 40;
 
@@ -43,12 +51,18 @@ public final class AccountList implements Plan<Wallets> {
 
     private int steps;
 
-    /** The list that a request asks for. */
-    public AccountList(Request request) {
-        this.cursor = request.find(HistoryFields.ACCOUNTS_CURSOR).orElse(1L);
-        this.tenant = request.tenant();
-        this.prefix = request.find(HistoryFields.PREFIX).orElse("");
-        this.limit = HistoryFields.limit(request);
+    /** The request. */
+    public record AccountsRequest(
+            @Tenant int tenant,
+            @Described.Prefix Optional<String> prefix,
+            @Pages.Limit int limit,
+            @Property(min = 1, example = "1") Optional<Long> cursor) {}
+
+    public AccountList(AccountsRequest request) {
+        this.cursor = request.cursor.orElse(1L);
+        this.tenant = request.tenant;
+        this.prefix = request.prefix.orElse("");
+        this.limit = request.limit;
     }
 
     @Override
@@ -91,8 +105,9 @@ public final class AccountList implements Plan<Wallets> {
         public Part read(Wallets state, Moment now) {
             List<Document> accounts = new ArrayList<>();
             Map<Integer, Id128> striped = new TreeMap<>();
-            long number = first;
-            for (; number < first + LOOKED_AT && number <= state.accountCount(); number++) {
+            long[] numbers = candidates(state).limit(LOOKED_AT + 1).toArray();
+            for (int i = 0; i < Math.min(LOOKED_AT, numbers.length); i++) {
+                long number = numbers[i];
                 WalletAccount account = state.numbered(number);
                 Id128 name = account.profile().name();
                 if (isWanted(account, state) && !state.stripes().isAway(name, now)) {
@@ -105,7 +120,18 @@ public final class AccountList implements Plan<Wallets> {
                     accounts.add(WalletDocuments.account(state, account, now));
                 }
             }
-            return new Part(accounts, striped, number > state.accountCount() ? 0 : number, false);
+            return new Part(accounts, striped, numbers.length > LOOKED_AT ? numbers[LOOKED_AT] : 0, false);
+        }
+
+        /** The numbers from {@code first} on that may have the prefix, in their order. */
+        private LongStream candidates(Wallets state) {
+            SortedAccounts sorted = state.part(SortedAccounts.class);
+            Optional<IntStream> indexed = !prefix.isEmpty() && sorted.extend()
+                    ? sorted.numbers(tenant, prefix, INDEXED_MAX)
+                    : Optional.empty();
+            return indexed.map(numbers ->
+                            numbers.filter(number -> number >= first).sorted().asLongStream())
+                    .orElseGet(() -> LongStream.rangeClosed(first, state.accountCount()));
         }
 
         private boolean isWanted(WalletAccount account, Wallets state) {

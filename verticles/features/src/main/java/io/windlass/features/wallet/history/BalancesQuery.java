@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
@@ -27,6 +26,7 @@ import java.util.function.Function;
 
 /** Reads the balances of many accounts at one cut through all partitions; without one, the newest. */
 public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Plan<Wallets> {
+    static final int ACCOUNTS_MAX = 1_000;
 
     /**
      * The result of one partition.
@@ -42,7 +42,19 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
     public record TransitBalance(
             @Property(example = JournalEntry.TRANSIT) String accountId,
             @Described.CurrencyCode String currency,
-            @Described.Amount String posted)
+            @Described.Amount String posted) {}
+
+    /** The answer. */
+    public record BalancesAtCut(
+            @Property(max = EventCut.PARTITIONS_MAX, example = "1:4")
+            List<String> cut,
+
+            @Property List<Described.Balance> balances,
+
+            @Property(max = ACCOUNTS_MAX, example = "nobody")
+            List<String> missing,
+
+            @Property List<TransitBalance> inTransit)
             implements RecordDocument {}
 
     @Override
@@ -124,21 +136,18 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             part.balances.forEach((id, sum) -> all.merge(id, sum, StripeSum::plus));
             part.transit.forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
         }
-        List<String> positions = reached.positions();
-        List<Document> inTransit = transit.entrySet().stream()
+        List<TransitBalance> inTransit = transit.entrySet().stream()
                 .filter(sum -> sum.getValue().signum() != 0)
-                .<Document>map(sum -> new TransitBalance(
+                .map(sum -> new TransitBalance(
                         JournalEntry.TRANSIT, sum.getKey().code(), sum.getKey().format(sum.getValue())))
                 .toList();
-        List<StripeSum> balances =
-                accountIds.stream().map(all::get).filter(Objects::nonNull).toList();
+        List<Described.Balance> balances = accountIds.stream()
+                .map(all::get)
+                .filter(Objects::nonNull)
+                .map(StripeSum::shown)
+                .toList();
         List<String> missing =
                 accountIds.stream().filter(id -> !all.containsKey(id)).toList();
-        return Answer.done(out -> {
-            out.texts("cut", positions);
-            out.list("balances", balances);
-            out.texts("missing", missing);
-            out.list("in_transit", inTransit);
-        });
+        return Answer.done(new BalancesAtCut(reached.positions(), balances, missing, inTransit));
     }
 }

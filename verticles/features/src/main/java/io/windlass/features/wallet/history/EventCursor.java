@@ -2,8 +2,10 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.Optional;
 
 /**
@@ -19,9 +21,14 @@ public record EventCursor(Optional<EventCut> after, Optional<EventCut> end) {
         this(Optional.of(after), end);
     }
 
-    /** Returns the request's cursor, or {@code first} if it has none. */
-    public static EventCursor of(Request request, EventCursor first) {
-        return request.find(HistoryFields.EVENTS_CURSOR).map(EventCursor::read).orElse(first);
+    /** A cursor in a request. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(type = EventCut.Between.class, example = "1:1-1:5")
+    public @interface Asked {}
+
+    /** Returns the cursor that a client has sent, or this one. */
+    public EventCursor unless(Optional<String> sent) {
+        return sent.map(EventCursor::read).orElse(this);
     }
 
     private static EventCursor read(String text) {
@@ -56,7 +63,7 @@ public record EventCursor(Optional<EventCut> after, Optional<EventCut> end) {
                 ? Optional.empty()
                 : Optional.of(new Malformed(
                         Malformed.UNKNOWN_POSITION,
-                        HistoryFields.FROM_CUT.name(),
+                        "from",
                         "there is no event at " + now.position(newest) + " yet: the newest is " + now.position()));
     }
 }

@@ -1,9 +1,9 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.NamedType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,56 +31,49 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     private static final String PLACE = POSITION + "(\\.[1-9][0-9]{0,2})?";
     private static final String PLACES = PLACE + "(," + PLACE + ")*";
 
-    /** A cut that may lie inside events. */
-    public static final FieldType<String> INSIDE = new CutText(cutsOrPlaces("^%s$"), PARTITIONS_MAX * 33);
-
-    /** Text such as {@code 1:5,2:44}. */
-    public static final FieldType<String> TEXT = new CutText("^" + CUT + "$", PARTITIONS_MAX * 29);
-
     /** Stands for the newest event of each partition. */
     public static final String NOW = "now";
 
-    static final FieldType<String> TEXT_OR_NOW = new CutText(cutsOrPlaces("^(" + NOW + "|%s)$"), PARTITIONS_MAX * 33);
-
-    /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
-    public static final FieldType<String> BETWEEN =
-            new CutText(cutsOrPlaces("^%s-" + CUT + "$"), 2 * PARTITIONS_MAX * 33);
-
-    /** A list of texts that {@link #read} takes, or null for the newest events. */
-    static final FieldType<List<String>> POSITIONS = new Positions();
-
-    /**
-     * Matches possessively, since Java takes stack for each turn of a group; OpenAPI cannot say so.
-     */
-    private record CutText(FieldType<String> described, FieldType<String> matched) implements FieldType<String> {
-        CutText(String pattern, int charsMax) {
-            this(
-                    FieldTypes.text(pattern, charsMax, INVALID_FIELD),
-                    FieldTypes.text(pattern.replace(")*", ")*+"), charsMax, INVALID_FIELD));
-        }
-
-        @Override
-        public Read<String> read(String name, Object raw) {
-            return matched.read(name, raw);
-        }
-
-        @Override
-        public Document schema() {
-            return described.schema();
+    /** Text such as {@code 1:5,2:44}. */
+    public static final class Text extends CutText {
+        public Text() {
+            super("^" + CUT + "$", PARTITIONS_MAX * 29);
         }
     }
 
-    private static final class Positions implements FieldType<List<String>> {
-        private final FieldType<List<String>> list = FieldTypes.list(FieldTypes.name(INVALID_FIELD), PARTITIONS_MAX);
+    /** A cut that may lie inside events. */
+    public static final class Inside extends CutText {
+        public Inside() {
+            super(cutsOrPlaces("^%s$"), PARTITIONS_MAX * 33);
+        }
+    }
 
-        @Override
-        public Read<List<String>> read(String name, Object raw) {
-            return raw.equals(NULL) ? Read.good(List.of()) : list.read(name, raw);
+    /** The same, or {@link #NOW}. */
+    public static final class InsideOrNow extends CutText {
+        InsideOrNow() {
+            super(cutsOrPlaces("^(" + NOW + "|%s)$"), PARTITIONS_MAX * 33);
+        }
+    }
+
+    /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
+    public static final class Between extends CutText {
+        public Between() {
+            super(cutsOrPlaces("^%s-" + CUT + "$"), 2 * PARTITIONS_MAX * 33);
+        }
+    }
+
+    /** Matches possessively, since Java takes stack for each turn of a group; OpenAPI cannot say so. */
+    abstract static class CutText extends NamedType<String> {
+        private final Document schema;
+
+        CutText(String pattern, int charsMax) {
+            super(FieldTypes.text(pattern.replace(")*", ")*+"), charsMax, INVALID_FIELD));
+            this.schema = FieldTypes.text(pattern, charsMax, INVALID_FIELD).schema();
         }
 
         @Override
         public Document schema() {
-            return list.schema();
+            return schema;
         }
     }
 
@@ -89,10 +82,10 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
         if (positions.isEmpty()) {
             return Read.good(Optional.empty());
         }
-        return TEXT.read(field, String.join(",", positions)).then(text -> Read.good(Optional.of(of(text))));
+        return new Text().read(field, String.join(",", positions)).then(text -> Read.good(Optional.of(of(text))));
     }
 
-    /** Parses text that {@link #TEXT} has validated. */
+    /** Parses text that {@link Text} has validated. */
     public static EventCut of(String text) {
         return of(List.of(text.split(",", -1)));
     }

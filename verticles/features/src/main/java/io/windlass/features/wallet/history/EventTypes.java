@@ -37,6 +37,7 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,8 +74,12 @@ public final class EventTypes {
             CaptureEvent.class,
             IdsClaimed.class);
 
-    /** Parses comma-separated names of logged and of business events. */
-    static final FieldType<EventSelection> NAMES = new Names();
+    private static final SortedMap<String, Integer> NUMBERS = new TreeMap<>(
+            ALL.stream().collect(Collectors.toMap(MessageType::name, MessageType::number, (one, same) -> same)));
+
+    private static final List<String> BUSINESS_NAMES = Stream.concat(
+                    EventNames.ALL.stream(), AnnouncedEvents.NAMES.stream())
+            .toList();
 
     private EventTypes() {}
 
@@ -89,42 +94,37 @@ public final class EventTypes {
         return numbers;
     }
 
-    private static final class Names implements FieldType<EventSelection> {
-        private final SortedMap<String, Integer> numbers = new TreeMap<>();
-
-        private final List<String> names = Stream.concat(EventNames.ALL.stream(), AnnouncedEvents.NAMES.stream())
-                .toList();
-
-        Names() {
-            for (MessageType<Event<Wallets>> type : ALL) {
-                numbers.put(type.name(), type.number());
-            }
+    /** The events that a valid list of {@link Names} selects. */
+    public static EventSelection select(String names) {
+        Set<Integer> logged = new HashSet<>();
+        Set<String> business = new HashSet<>();
+        for (String one : names.split(",", -1)) {
+            Optional.ofNullable(NUMBERS.get(one)).ifPresent(logged::add);
+            business.addAll(matches(one));
         }
+        return new EventSelection(logged, business);
+    }
 
+    private static List<String> matches(String pattern) {
+        return BUSINESS_NAMES.stream()
+                .filter(known -> known.equals(pattern) || pattern.equals(known.substring(0, known.indexOf('.')) + ".*"))
+                .toList();
+    }
+
+    /** Names of logged and business events, with commas between them. */
+    public static final class Names implements FieldType<String> {
         @Override
-        public Read<EventSelection> read(String name, Object raw) {
-            Set<Integer> logged = new HashSet<>();
-            Set<String> business = new HashSet<>();
-            for (String one : String.valueOf(raw).split(",", -1)) {
-                List<String> matches = names.stream()
-                        .filter(known -> known.equals(one) || one.equals(known.substring(0, known.indexOf('.')) + ".*"))
-                        .toList();
-                if (numbers.containsKey(one)) {
-                    logged.add(numbers.get(one));
-                } else if (!matches.isEmpty()) {
-                    business.addAll(matches);
-                } else {
-                    return Read.bad(
+        public Read<String> read(String name, Object raw) {
+            String names = String.valueOf(raw);
+            return Stream.of(names.split(",", -1))
+                            .allMatch(one ->
+                                    NUMBERS.containsKey(one) || !matches(one).isEmpty())
+                    ? Read.good(names)
+                    : Read.bad(
                             INVALID_FIELD,
                             name,
-                            name
-                                    + " must be among "
-                                    + String.join(",", names)
-                                    + ","
-                                    + String.join(",", numbers.keySet()));
-                }
-            }
-            return Read.good(new EventSelection(logged, business));
+                            name + " must be among " + String.join(",", BUSINESS_NAMES) + ","
+                                    + String.join(",", NUMBERS.keySet()));
         }
 
         @Override

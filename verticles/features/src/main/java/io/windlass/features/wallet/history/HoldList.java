@@ -4,12 +4,14 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.Holds;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,17 +41,23 @@ public final class HoldList implements Plan<Wallets> {
     /** The order up to which every partition has told its holds in this round. */
     private long reached;
 
-    public HoldList(Request request) {
-        this.tenant = request.tenant();
-        this.account = request.find(HistoryFields.ACCOUNT).map(id -> Wallets.name(tenant, id));
-        this.limit = HistoryFields.limit(request);
+    /** The request. Its cursor has 63 bits in hexadecimal. */
+    public record HoldsRequest(
+            @Tenant int tenant,
+            @Described.AccountName Optional<String> accountId,
+            @Pages.Limit int limit,
+
+            @Property(pattern = "^[0-7]?[0-9a-f]{1,15}$", max = 16, example = "1")
+            Optional<String> cursor) {}
+
+    public HoldList(HoldsRequest request) {
+        this.tenant = request.tenant;
+        this.account = request.accountId.map(id -> Wallets.name(tenant, id));
+        this.limit = request.limit;
         long first = account.map(Hold.Id::first).orElse(0L);
         this.last = account.isPresent() ? first | ID_BITS : Long.MAX_VALUE;
         this.next = Math.max(
-                first,
-                request.find(HistoryFields.HOLDS_CURSOR)
-                        .map(text -> Long.parseLong(text, 16))
-                        .orElse(0L));
+                first, request.cursor.map(text -> Long.parseLong(text, 16)).orElse(0L));
     }
 
     @Override

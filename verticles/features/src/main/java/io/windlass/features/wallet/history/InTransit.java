@@ -15,6 +15,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -30,7 +31,7 @@ import java.util.Optional;
  *
  * @param tenant the owning tenant
  */
-public record InTransit(int tenant) implements Survey<InTransit.Part> {
+public record InTransit(@Tenant int tenant) implements Survey<InTransit.Part> {
     private static final int ROWS_MAX = 1_000;
 
     /** The open transfers of one partition: their number, and the oldest of them. */

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
@@ -7,6 +8,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -18,12 +20,26 @@ import java.util.Optional;
  * @param askedAtNanos when the client asked
  */
 public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos) {
+    static final String CUT = "cut";
+
+    /** The query parameters that name a cut. */
+    public record CutParameters(
+            @Property(type = EventCut.Text.class, example = "1:1")
+            Optional<String> cut,
+
+            @Described.AskedTime Optional<Long> atTimeNanos) {
+
+        Read<Optional<PastCut>> read(Request request) {
+            return of(request, cut.map(EventCut::of), atTimeNanos);
+        }
+    }
+
     /** Empty if the request names neither; naming both is an error. */
-    public static Read<Optional<PastCut>> of(Request request, Optional<EventCut> cut, Optional<Long> time) {
+    static Read<Optional<PastCut>> of(Request request, Optional<EventCut> cut, Optional<Long> time) {
         if (cut.isPresent() && time.isPresent()) {
             return Read.bad(
                     FieldType.INVALID_FIELD,
-                    HistoryFields.AT_TIME.name(),
+                    PastMoment.AT_TIME,
                     "cut and at_time name two moments: leave one of them out");
         }
         return Read.good(
@@ -47,7 +63,7 @@ public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos)
                 ? Optional.empty()
                 : Optional.of(new Malformed(
                         Malformed.UNKNOWN_POSITION,
-                        HistoryFields.CUT.name(),
+                        CUT,
                         "cut needs a position of partition "
                                 + now.partition()
                                 + " from "

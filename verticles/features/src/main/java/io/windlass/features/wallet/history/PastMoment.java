@@ -1,12 +1,13 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
@@ -18,19 +19,28 @@ import java.util.Optional;
  * @param askedAtNanos when the client asked
  */
 public record PastMoment(int partition, long point, long askedAtNanos) {
-    /** Reads {@code at_position} or {@code at_time}, if present; sending both is an error. */
-    public static Read<Optional<PastMoment>> of(Request request) {
-        Optional<String> position = request.find(HistoryFields.AT_POSITION);
-        Optional<Long> time = request.find(HistoryFields.AT_TIME);
-        if (position.isPresent() && time.isPresent()) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    HistoryFields.AT_TIME.name(),
-                    "at_position and at_time name two moments: leave one of them out");
+    static final String AT_TIME = "at_time";
+    static final String AT_POSITION = "at_position";
+
+    /** The parameters of a request that name a moment. */
+    public record Parameters(
+            @Described.AskedTime Optional<Long> atTimeNanos,
+
+            @Property(pattern = "^[1-9][0-9]{0,8}:[0-9]{1,18}$", max = 28, example = "1:18")
+            Optional<String> atPosition) {
+
+        /** Empty if the request names no moment; naming two is an error. */
+        public Read<Optional<PastMoment>> read(long nowNanos) {
+            if (atPosition.isPresent() && atTimeNanos.isPresent()) {
+                return Read.bad(
+                        FieldType.INVALID_FIELD,
+                        AT_TIME,
+                        "at_position and at_time name two moments: leave one of them out");
+            }
+            return Read.good(atPosition
+                    .map(text -> at(text, nowNanos))
+                    .or(() -> atTimeNanos.map(nanos -> new PastMoment(0, nanos, nowNanos))));
         }
-        long now = request.timeNanos();
-        return Read.good(
-                position.map(text -> at(text, now)).or(() -> time.map(nanos -> new PastMoment(0, nanos, now))));
     }
 
     private static PastMoment at(String position, long now) {
@@ -43,13 +53,13 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
     Optional<Answer> refusal(String accountId, Moment now) {
         if (partition == 0) {
             return point > Math.max(askedAtNanos, now.timeNanos())
-                    ? unknown(HistoryFields.AT_TIME.name(), "at_time lies in the future")
+                    ? unknown(AT_TIME, "at_time lies in the future")
                     : Optional.empty();
         }
         String position = partition + ":" + point;
         if (partition != now.partition()) {
             return unknown(
-                    HistoryFields.AT_POSITION.name(),
+                    AT_POSITION,
                     position
                             + " is a position of another partition: those of "
                             + accountId
@@ -58,9 +68,7 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
                             + ":, as in its statement");
         }
         return point > now.sequence()
-                ? unknown(
-                        HistoryFields.AT_POSITION.name(),
-                        "there is no event at " + position + " yet: the newest is " + now.position())
+                ? unknown(AT_POSITION, "there is no event at " + position + " yet: the newest is " + now.position())
                 : Optional.empty();
     }
 

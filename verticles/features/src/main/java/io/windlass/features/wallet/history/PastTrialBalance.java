@@ -30,9 +30,8 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
     private static final int ACCOUNTS_MAX = 500;
 
     /** Empty if the request names no cut and no time. */
-    public static Optional<Plan<Wallets>> of(Request request) {
-        Read<Optional<PastCut>> read = PastCut.of(
-                request, request.find(HistoryFields.AT_CUT).map(EventCut::of), request.find(HistoryFields.AT_TIME));
+    public static Optional<Plan<Wallets>> of(PastCut.CutParameters at, Request request) {
+        Read<Optional<PastCut>> read = at.read(request);
         return read instanceof Read.Good<Optional<PastCut>> good
                 ? good.value().map(past -> new PastTrialBalance(request.tenant(), past))
                 : Optional.of(partitions -> Plan.refuse(((Read.Bad<?>) read).why()));
@@ -51,9 +50,7 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
                 .filter(cut -> !partitions.equals(List.copyOf(cut.sequences().keySet())))
                 .isPresent()) {
             return Plan.refuse(new Malformed(
-                    Malformed.UNKNOWN_POSITION,
-                    HistoryFields.AT_CUT.name(),
-                    "cut may name only the partitions " + partitions));
+                    Malformed.UNKNOWN_POSITION, PastCut.CUT, "cut may name only the partitions " + partitions));
         }
         if (!walks.stream().allMatch(Walk::isDone)) {
             return Plan.readEach(

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.WalletAccount;
@@ -10,9 +9,6 @@ import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
@@ -27,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Adds up the accounts whose ids have a prefix, at one cut. Only those that have changed since need the log. */
 public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
@@ -41,8 +38,7 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
             @Described.Amount String posted,
             @Described.ZeroAmount String held,
             @Described.ZeroAmount String incoming,
-            @Described.Amount String available)
-            implements RecordDocument {}
+            @Described.Amount String available) {}
 
     record Part(Moment moment, Map<Currency, Totals> sums) {}
 
@@ -67,37 +63,23 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
         }
     }
 
-    public static Read<Plan<Wallets>> read(Request request) {
-        if (!request.writes(ArchivalCommand.FORMAT)) {
-            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
-        }
-        return PastCut.of(
-                        request,
-                        request.find(HistoryFields.AT_CUT).map(EventCut::of),
-                        request.find(HistoryFields.AT_TIME))
-                .then(past -> Read.good(new PrefixSum(
-                        request.tenant(), request.find(HistoryFields.PREFIX).orElse(""), past)));
-    }
+    /** The answer. */
+    public record Sums(
+            @Property List<CurrencySum> sums,
+
+            @Property(type = EventCut.Text.class, example = "1:5,2:44")
+            String cut) implements RecordDocument {}
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
         return Plan.readAll(partitions, this).map(parts -> {
             Map<Currency, Totals> all = new TreeMap<>(Comparator.comparing(Currency::code));
             parts.forEach(part -> part.sums.forEach((money, sum) -> all.merge(money, sum, Totals::plus)));
-            return Answer.done(out -> {
-                out.list(
-                        "sums",
-                        all.keySet().stream()
-                                .map(money -> all.get(money).shown(money))
-                                .toList());
-                out.text(
-                        "cut",
-                        String.join(
-                                ",",
-                                parts.stream()
-                                        .map(part -> part.moment.position())
-                                        .toList()));
-            });
+            return Answer.done(new Sums(
+                    all.keySet().stream()
+                            .map(money -> all.get(money).shown(money))
+                            .toList(),
+                    parts.stream().map(part -> part.moment.position()).collect(Collectors.joining(","))));
         });
     }
 

@@ -39,9 +39,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     private static final int EVENTS_MIN = 64;
 
     static final Malformed AHEAD = new Malformed(
-            Malformed.UNKNOWN_POSITION,
-            HistoryFields.CURSOR.name(),
-            "the cursor names what this node does not have yet: ask again");
+            Malformed.UNKNOWN_POSITION, "cursor", "the cursor names what this node does not have yet: ask again");
 
     /**
      * A page.

@@ -2,11 +2,6 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.features.wallet.ledger.WalletFields;
-import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Since;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -38,31 +33,6 @@ public record StatementCursor(
     static final long NO_END = Long.MAX_VALUE;
     private static final int BYTES = 1 + 5 * Long.BYTES;
 
-    /** Returns the request's cursor, or that of the first page if it has none. */
-    public static Read<StatementCursor> of(Request request) {
-        long account = Wallets.name(request.tenant(), request.get(WalletFields.ACCOUNT_ID))
-                .low();
-        Optional<String> text = request.find(HistoryFields.CURSOR);
-        if (text.isPresent()) {
-            return read(text.get())
-                    .filter(cursor -> cursor.account == account)
-                    .map(Read::good)
-                    .orElseGet(() -> bad(
-                            HistoryFields.CURSOR.name(),
-                            "cursor must be the next_cursor of a page of this" + " account"));
-        }
-        long from = request.find(HistoryFields.FROM).orElse(0L);
-        long to = request.find(HistoryFields.TO).orElse(NO_END);
-        boolean descending = request.find(HistoryFields.ORDER).orElse("asc").equals("desc");
-        return from < to
-                ? Read.good(new StatementCursor(account, descending, from, to, 0, 0, 0, List.of()))
-                : bad(HistoryFields.TO.name(), "to must be later than from");
-    }
-
-    private static Read<StatementCursor> bad(String field, String detail) {
-        return Read.bad(FieldType.INVALID_FIELD, field, detail);
-    }
-
     /** The cursor of the page that starts at {@code version}. */
     StatementCursor at(long newest, long version, int lines) {
         return new StatementCursor(account, descending, fromNanos, toNanos, newest, version, lines, versions);
@@ -75,7 +45,7 @@ public record StatementCursor(
         return Base64.getUrlEncoder().withoutPadding().encodeToString(sink.toBytes());
     }
 
-    private static Optional<StatementCursor> read(String text) {
+    static Optional<StatementCursor> read(String text) {
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(text);
             if (bytes.length < BYTES) {

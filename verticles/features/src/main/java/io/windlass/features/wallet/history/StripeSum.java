@@ -61,9 +61,13 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
                 version());
     }
 
+    Described.Balance shown() {
+        return new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment));
+    }
+
     @Override
     public void write(DocumentWriter out) {
-        new Described.Balance(accountId, currency.code(), funds(), new Described.At(moment)).write(out);
+        shown().write(out);
     }
 
     /** The money that is not held, as far as one transfer can move it. */

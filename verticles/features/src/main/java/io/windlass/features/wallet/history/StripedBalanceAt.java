@@ -46,7 +46,7 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
                 .then(nanos -> nanos.isEmpty()
                         ? Plan.refuse(new Malformed(
                                 Malformed.UNKNOWN_POSITION,
-                                HistoryFields.AT_POSITION.name(),
+                                PastMoment.AT_POSITION,
                                 "the wallet has no event at at_position"))
                         : Plan.done(Optional.of(new PastMoment(0, nanos.get(0), nanos.get(0)))));
     }

@@ -2,17 +2,12 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.StripeEvents.Row;
 import io.windlass.features.wallet.ledger.AccountId;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,7 +24,7 @@ import java.util.stream.IntStream;
  * <p>Its {@link StatementCursor} names the last event that earlier pages have shown in full: {@code
  * until} is the time, {@code next} the partition and the sequence.
  */
-public final class StripedStatement implements Plan<Wallets> {
+final class StripedStatement implements Plan<Wallets> {
     /** The order of events of several partitions. */
     static final Comparator<Moment> ORDER = Comparator.comparingLong(Moment::timeNanos)
             .thenComparingInt(Moment::partition)
@@ -48,15 +43,11 @@ public final class StripedStatement implements Plan<Wallets> {
     private long openedNanos = Long.MAX_VALUE;
     private long newestNanos;
 
-    private StripedStatement(Request request, StatementCursor place) {
-        this.account = AccountId.of(request.tenant(), request.get(WalletFields.ACCOUNT_ID));
+    StripedStatement(AccountId account, StatementCursor place, int limit, boolean hasVersions) {
+        this.account = account;
         this.place = place;
-        this.hasVersions = request.writes(Pages.FORMAT);
-        this.limit = HistoryFields.limit(request);
-    }
-
-    public static Read<Verb.Asking<Wallets>> of(Request request) {
-        return StatementCursor.of(request).then(place -> Read.good(new StripedStatement(request, place)));
+        this.limit = limit;
+        this.hasVersions = hasVersions;
     }
 
     @Override

@@ -2,18 +2,21 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.field.Field;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.record.NamedType;
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -21,58 +24,61 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /** Lists transfers, captures and legs from the log, oldest first. */
 public final class TransferList {
-    private static final Field<String> ID =
-            Field.optionalQuery("transaction_id", WalletFields.TRANSACTION_ID.type(), "t-1");
-    private static final Field<String> REFERENCE =
-            Field.optionalQuery("reference", WalletFields.REFERENCE.type(), WalletFields.REFERENCE.example());
-    private static final Field<String> STATUS = Field.optionalQuery(
-            "status", FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), Function.identity()), "SUCCEEDED");
+    /** The request. */
+    public record TransfersRequest(
+            @Tenant int tenant,
+            @Described.AccountName Optional<String> accountId,
+            @Described.TransferName Optional<String> transactionId,
 
-    public static final List<Field<?>> FIELDS = List.of(
-            HistoryFields.ACCOUNT,
-            ID,
-            STATUS,
-            HistoryFields.FROM,
-            HistoryFields.TO,
-            HistoryFields.LIMIT,
-            HistoryFields.EVENTS_CURSOR,
-            REFERENCE);
+            @Property(type = Outcomes.class, example = "SUCCEEDED")
+            Optional<String> status,
+
+            Period period,
+            @Pages.Limit int limit,
+            @EventCursor.Asked Optional<String> cursor,
+
+            @Property(example = "order-17", code = WalletFields.INVALID_ID, sought = true)
+            Optional<String> reference) {}
+
+    private static final class Outcomes extends NamedType<String> {
+        Outcomes() {
+            super(FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), word -> word));
+        }
+    }
 
     /** A page looks at up to five million events of each partition. */
     private static final int ROUNDS_MAX = 25;
 
     private TransferList() {}
 
-    public static Read<Plan<Wallets>> read(Request request) {
-        long from = request.find(HistoryFields.FROM).orElse(0L);
-        long to = request.find(HistoryFields.TO).orElse(Long.MAX_VALUE);
-        if (from >= to) {
-            return Read.bad(FieldType.INVALID_FIELD, HistoryFields.TO.name(), "to must be later than from");
-        }
-        Optional<String> account = request.find(HistoryFields.ACCOUNT);
-        Optional<Id128> id = request.find(ID).map(text -> CommandId.of(text).value());
-        Optional<String> reference = request.find(REFERENCE);
+    public static Read<Plan<Wallets>> read(TransfersRequest asked, Request request) {
+        return asked.period.checked().then(period -> Read.good(plan(asked, request)));
+    }
+
+    private static Plan<Wallets> plan(TransfersRequest asked, Request request) {
+        Optional<String> account = asked.accountId;
+        Optional<Id128> id = asked.transactionId.map(text -> CommandId.of(text).value());
+        Optional<String> reference = asked.reference;
         boolean isKeyed = id.isPresent() || reference.isPresent();
-        EventSelection wanted =
-                new EventSelection(Set.of(), names(request.find(STATUS), account.isPresent() && !isKeyed));
-        Transfers form = new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
-        int tenant = request.tenant();
-        int limit = HistoryFields.limit(request);
-        EventCursor first = EventCursor.of(request, new EventCursor(EventCut.BEGINNING, Optional.empty()));
+        EventSelection wanted = new EventSelection(Set.of(), names(asked.status, account.isPresent() && !isKeyed));
+        Transfers form = new Transfers(
+                wanted, account, new EventPage.Search(asked.period.start(), asked.period.end(), id, ROUNDS_MAX));
+        int tenant = asked.tenant;
+        int limit = asked.limit;
+        EventCursor first = new EventCursor(EventCut.BEGINNING, Optional.empty()).unless(asked.cursor);
         if (!isKeyed || !request.writes(ArchivalCommand.FORMAT)) {
             return reference.isPresent()
-                    ? Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW))
-                    : Read.good(new EventPage(tenant, first, limit, form));
+                    ? partitions -> Plan.refuse(FormatFeature.TOO_NEW)
+                    : new EventPage(tenant, first, limit, form);
         }
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
                         partitions, new PaymentLookup(tenant, reference, form.search, place, limit))
                 .then(parts -> rows(parts, form, place, tenant));
-        return Read.good(new EventPage(tenant, first, limit, form, reader));
+        return new EventPage(tenant, first, limit, form, reader);
     }
 
     private static Plan.Step<Wallets, List<EventScan.Part>> rows(

@@ -58,11 +58,14 @@ public final class TransferSearch<T> implements Plan<Wallets> {
         this.wanted = wanted;
     }
 
-    /** The search of a request with {@link WantedPayment#FIELDS}. */
+    /** The search of a read by id. */
     public static TransferSearch<Answer> of(
-            Request request, Reader<Answer> single, Optional<Function<Transaction, Answer>> whole) {
+            WantedPayment.PaymentRequest asked,
+            Request request,
+            Reader<Answer> single,
+            Optional<Function<Transaction, Answer>> whole) {
         return new TransferSearch<>(
-                WantedPayment.of(request), single, Plan::done, whole.map(shown -> shown.andThen(Plan::done)));
+                asked.wanted(request), single, Plan::done, whole.map(shown -> shown.andThen(Plan::done)));
     }
 
     @Override

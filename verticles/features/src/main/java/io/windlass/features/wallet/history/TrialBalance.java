@@ -6,7 +6,6 @@ import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -29,11 +28,22 @@ import java.util.stream.Stream;
  * @param tenant whose accounts are added up
  */
 public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
+    /** The answer. */
+    public record Books(
+            @Property boolean balanced,
+            @Property List<PartitionSums> partitions,
+
+            @Property(type = EventCut.Text.class, example = "1:5,2:44")
+            String cut,
+
+            @Property List<Total> totals)
+            implements RecordDocument {}
+
     /** A partition as clients see it. */
     public record PartitionSums(
             @Described.Partition String partition,
             @Described.Position String position,
-            @Property List<Sum> currencies) implements RecordDocument {}
+            @Property List<Sum> currencies) {}
 
     /** A currency in one partition. */
     public record Sum(
@@ -47,8 +57,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             @Described.CurrencyCode String currency,
             @Described.ZeroAmount String sum,
             @Described.Amount String postedCustomers,
-            @Described.ZeroAmount String inTransit)
-            implements RecordDocument {}
+            @Described.ZeroAmount String inTransit) {}
 
     /** The sums of one partition at a position, by the number of the currency. */
     record Part(int partition, long sequence, SortedMap<Integer, Line> lines) {
@@ -78,7 +87,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             return lines.values().stream().filter(line -> line.accounts > 0 || line.sum.signum() != 0);
         }
 
-        private Document document() {
+        private PartitionSums document() {
             return new PartitionSums(
                     Integer.toString(partition),
                     position(),
@@ -101,7 +110,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             return new Sum(currency.code(), currency.format(sum), accounts, currency.format(customers));
         }
 
-        private Document total() {
+        private Total total() {
             return new Total(
                     currency.code(), currency.format(sum), currency.format(customers), currency.format(transit));
         }
@@ -134,14 +143,9 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         boolean balanced = lines.stream().allMatch(line -> line.sum.signum() == 0);
         SortedMap<Integer, Line> sums = new TreeMap<>();
         lines.forEach(line -> sums.merge(line.currency.number(), line, Line::plus));
-        List<Document> totals = sums.values().stream().map(Line::total).toList();
-        List<Document> documents = parts.stream().map(Part::document).toList();
+        List<Total> totals = sums.values().stream().map(Line::total).toList();
+        List<PartitionSums> documents = parts.stream().map(Part::document).toList();
         String cut = parts.stream().map(Part::position).collect(Collectors.joining(","));
-        return Answer.done(out -> {
-            out.flag("balanced", balanced);
-            out.list("partitions", documents);
-            out.text("cut", cut);
-            out.list("totals", totals);
-        });
+        return Answer.done(new Books(balanced, documents, cut, totals));
     }
 }

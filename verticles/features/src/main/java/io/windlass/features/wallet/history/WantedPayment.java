@@ -3,6 +3,7 @@ package io.windlass.features.wallet.history;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -13,10 +14,11 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.record.NamedType;
+import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -31,18 +33,35 @@ public record WantedPayment(
     private static final String CAPTURE = "capture";
 
     /** Chooses between a capture and a transfer or group with the same id. */
-    public static final Field<String> KIND =
-            Field.optional("kind", FieldTypes.choice(List.of(TRANSFER, CAPTURE), Function.identity()), TRANSFER);
+    public static final Field<String> KIND = Field.optional("kind", new KindType(), TRANSFER);
 
-    private static final Field<String> KIND_QUERY = Field.optionalQuery(KIND.name(), KIND.type(), TRANSFER);
+    private static final class KindType extends NamedType<String> {
+        KindType() {
+            super(FieldTypes.choice(List.of(TRANSFER, CAPTURE), word -> word));
+        }
+    }
 
-    /** The fields of a read by id. */
-    public static final List<Field<?>> FIELDS = List.of(
-            WalletFields.TRANSFER_ID,
-            WalletFields.FROM_QUERY,
-            WalletFields.TO_QUERY,
-            WalletFields.CAPTURED_QUERY,
-            KIND_QUERY);
+    /** A read by id. */
+    public record PaymentRequest(
+            @Described.TransferName String transactionId,
+
+            @Property(
+                    example = "bank",
+                    code = WalletFields.INVALID_ID,
+                    missingCode = FieldType.INVALID_FIELD,
+                    sought = true)
+            String fromAccount,
+
+            @Described.AccountName Optional<String> toAccount,
+            @Described.HoldName Optional<String> holdId,
+
+            @Property(type = KindType.class, example = TRANSFER)
+            Optional<String> kind) {
+
+        WantedPayment wanted(Request request) {
+            return new WantedPayment(request, fromAccount, CommandId.of(transactionId), toAccount, holdId, kind);
+        }
+    }
 
     public static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
     static final Answer SEVERAL_RECEIVERS =
@@ -59,17 +78,6 @@ public record WantedPayment(
 
     boolean mayBe(boolean isCapture) {
         return kind.map((isCapture ? CAPTURE : TRANSFER)::equals).orElse(true);
-    }
-
-    /** Reads a request with {@link #FIELDS}. */
-    static WantedPayment of(Request request) {
-        return new WantedPayment(
-                request,
-                request.get(WalletFields.FROM_QUERY),
-                CommandId.of(request.get(WalletFields.TRANSFER_ID)),
-                request.find(WalletFields.TO_QUERY),
-                request.find(WalletFields.CAPTURED_QUERY),
-                request.find(KIND_QUERY));
     }
 
     Id128 payer() {

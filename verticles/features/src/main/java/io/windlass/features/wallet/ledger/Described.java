@@ -3,13 +3,14 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** The properties that several of the wallet's answers share. */
+/** The properties that several of the wallet's requests and answers share. */
 public interface Described {
     String CODE = "^[A-Z][A-Z0-9]{2,11}$";
     String AMOUNT = "^-?[0-9]+(\\.[0-9]{1,9})?$";
@@ -45,6 +46,31 @@ public interface Described {
             pattern = "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\\.[0-9]{9}Z$",
             example = "2026-11-22T09:00:00.000000001Z")
     @interface Time {}
+
+    /** A time in a request, in any form of RFC 3339. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "2026-11-22T09:00:00Z")
+    @interface AskedTime {}
+
+    /** The id of an account in a request. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "alice", code = WalletFields.INVALID_ID, missingCode = FieldType.INVALID_FIELD, sought = true)
+    @interface AccountName {}
+
+    /** The id of a transfer in a request. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "t-1", code = WalletFields.INVALID_ID, sought = true)
+    @interface TransferName {}
+
+    /** The id of a hold in a request. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "h-1", code = WalletFields.INVALID_ID, sought = true)
+    @interface HoldName {}
+
+    /** The beginning of the ids of accounts. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(example = "al", max = 256)
+    @interface Prefix {}
 
     /** The position and the time of an event. */
     record At(@Position String position, @Time String time) {

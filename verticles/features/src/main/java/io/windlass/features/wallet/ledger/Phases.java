@@ -2,6 +2,8 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -22,6 +24,22 @@ public record Phases(String protocol, List<Row> rows) {
 
     static final String WORD = "^[A-Za-z-]+$";
 
+    /** The answer to a question about the phases of a transfer. */
+    public record TransferPhases(
+            @Property(example = "t-1") String transactionId,
+
+            @Property(type = Protocol.class, example = LOCAL)
+            String protocol,
+
+            @Property List<Row> rows)
+            implements RecordDocument {}
+
+    private static final class Protocol extends NamedType<String> {
+        Protocol() {
+            super(FieldTypes.choice(List.of(LOCAL, "saga", "tcc"), word -> word));
+        }
+    }
+
     /** A step on one side of the transfer. A pending one has no position and no time. */
     public record Row(
             @Property(pattern = WORD, example = SOURCE) String branch,
@@ -33,8 +51,7 @@ public record Phases(String protocol, List<Row> rows) {
             @Property(example = "1") long attempts,
 
             @Property(pattern = WORD, example = "source-frozen")
-            Optional<String> lastError)
-            implements RecordDocument {
+            Optional<String> lastError) {
         public Row(
                 String branch,
                 int partition,
@@ -69,10 +86,6 @@ public record Phases(String protocol, List<Row> rows) {
     }
 
     public Document document(Transfer transfer) {
-        return out -> {
-            out.text("transaction_id", transfer.id().words());
-            out.text("protocol", protocol);
-            out.list("rows", rows);
-        };
+        return new TransferPhases(transfer.id().words(), protocol, rows);
     }
 }

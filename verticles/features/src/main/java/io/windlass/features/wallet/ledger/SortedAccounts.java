@@ -3,6 +3,8 @@ package io.windlass.features.wallet.ledger;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -59,13 +61,27 @@ public final class SortedAccounts {
                 .toList();
     }
 
+    /** The numbers of the accounts with a prefix, in no order; empty if they are more than {@code limit}. */
+    public Optional<IntStream> numbers(int tenant, String prefix, int limit) {
+        int first = search(new Entry(tenant, prefix, 0), count);
+        int end = search(
+                entry -> entry.tenant < tenant
+                        || (entry.tenant == tenant && (entry.id.startsWith(prefix) || entry.id.compareTo(prefix) < 0)),
+                count);
+        return end - first > limit ? Optional.empty() : Optional.of(Arrays.stream(numbers, first, end));
+    }
+
     /** The number of entries before {@code end} that precede {@code sought}. */
     private int search(Entry sought, int end) {
+        return search(entry -> ORDER.compare(entry, sought) < 0, end);
+    }
+
+    private int search(Predicate<Entry> precedes, int end) {
         int low = 0;
         int high = end;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (ORDER.compare(entry(numbers[middle]), sought) < 0) {
+            if (precedes.test(entry(numbers[middle]))) {
                 low = middle + 1;
             } else {
                 high = middle;

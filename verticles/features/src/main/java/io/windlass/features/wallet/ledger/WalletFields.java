@@ -2,7 +2,6 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.standing.AccountKind;
-import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
@@ -19,9 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The fields of the wallet's requests, each declared once. */
+/** The fields of the requests that open accounts and move money. Other requests are described records. */
 public final class WalletFields {
-    private static final String INVALID_ID = "invalid-id";
+    public static final String INVALID_ID = "invalid-id";
     public static final String METADATA_TOO_LARGE = "metadata-too-large";
 
     /** The ids that the fast path accepts; others take the normal reader. */
@@ -42,13 +41,6 @@ public final class WalletFields {
     public static final Field<Boolean> STRIPED = Field.optional("striped", FieldTypes.flag(), "true");
     public static final Field<Metadata> METADATA = Field.optional("metadata", new MetadataType(), "{\"team\":\"red\"}");
 
-    public static final Field<Direction> DIRECTION =
-            Field.body("direction", FieldTypes.choice(List.of(Direction.values()), Direction::word), "debit");
-    public static final Field<Metadata> NEW_METADATA = Field.body("metadata", new MetadataType(), "{\"team\":\"red\"}");
-    public static final Field<String> REASON = Field.optional("reason", FieldTypes.words(REASON_MAX), "lost card");
-    public static final Field<String> LIMIT = Field.body("overdraft_limit", Amounts.text(), "50.00");
-    public static final Field<Long> IF_VERSION = Field.optional("if_version", FieldTypes.whole(1, Long.MAX_VALUE), "1");
-
     public static final Field<String> FROM = Field.body("from_account", ID_TYPE, "bank");
     public static final Field<String> TO = Field.body("to_account", ID_TYPE, "alice");
     public static final Field<String> AMOUNT = Field.body("amount", Amounts.text(), "25.00");
@@ -59,7 +51,6 @@ public final class WalletFields {
     public static final Field<LocalDate> VALUE_DATE = Field.optional("value_date", new DayType(), "2026-01-31");
     public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
     public static final Field<String> CAPTURED = Field.optional("hold_id", ID_TYPE, "h-1");
-    public static final Field<String> CAPTURED_QUERY = Field.optionalQuery("hold_id", ID_TYPE, "h-1");
     public static final Field<String> REVERSED = Field.path("transfer_id", ID_TYPE, "t-1");
     public static final Field<String> REVERSAL_ID = id("r-1");
     public static final Field<String> GROUP_ID = id("g-1");
@@ -67,17 +58,13 @@ public final class WalletFields {
             Field.optional("strategy", FieldTypes.choice(List.of("saga", "tcc"), Function.identity()), "saga");
     public static final Field<String> WAIT =
             Field.optional("wait", FieldTypes.choice(List.of("applied", "decided"), Function.identity()), "applied");
-    public static final Field<String> TRANSFER_ID = Field.path("transaction_id", ID_TYPE, "t-1");
-    public static final Field<String> FROM_QUERY = Field.query("from_account", ID_TYPE, "bank");
 
-    public static final Field<String> TO_QUERY = Field.optionalQuery("to_account", ID_TYPE, "alice");
     public static final Field<String> PAID = Field.optional("to_account", ID_TYPE, "alice");
     public static final Field<String> HOLD_ID = Field.path("hold_id", ID_TYPE, "h-1");
     public static final Field<String> LEG_HOLD = Field.body("hold_id", ID_TYPE, "h-1");
     public static final Field<String> NEW_HOLD = id("h-1");
     public static final Field<String> HOLD_STEP = id("c-1");
     public static final Field<String> HOLDER = Field.body("from_account", ID_TYPE, "alice");
-    public static final Field<String> HOLDER_QUERY = Field.query("from_account", ID_TYPE, "alice");
     public static final Field<String> RECEIVER = Field.optional("to_account", ID_TYPE, "bank");
     public static final Field<Long> EXPIRES_IN =
             Field.optional("expires_in", FieldTypes.whole(0, HOLD_SECONDS_MAX), "3600");

@@ -93,7 +93,8 @@ public final class Amounts {
         return text.chars().noneMatch(c -> c >= '1' && c <= '9');
     }
 
-    private static final class Text implements FieldType<String> {
+    /** The type that {@link #text} returns. */
+    public static final class Text implements FieldType<String> {
         @Override
         public Read<String> read(String name, Object raw) {
             if (!(raw instanceof String text)) {

@@ -52,7 +52,7 @@ class AccountListTest {
     }
 
     @Test
-    void aPageEndsAfterALongSearchAndTheNextOneGoesOn() {
+    void aLongSearchTakesSeveralPagesUntilTheIndexHasAllAccounts() {
         for (int i = 0; i < 110_000; i++) {
             open("bob" + i);
         }
@@ -66,6 +66,13 @@ class AccountListTest {
         add(first, listed);
         add(list("prefix", "al", "cursor", cursor.group(1)), listed);
         assertEquals(opened, listed.stream().sorted().toList());
+
+        wallet.call("GET /v1/balances/sum", "prefix", "al");
+        String indexed = list("prefix", "al");
+        List<String> atOnce = new ArrayList<>();
+        add(indexed, atOnce);
+        assertEquals(listed, atOnce);
+        assertEquals(false, CURSOR.matcher(indexed).find());
     }
 
     private void open(String accountId) {

@@ -93,6 +93,6 @@ class EventPageTest {
     void aCutOfThousandsOfPositionsIsRead() {
         String cut = "1:1" + ",1:1".repeat(7_000);
 
-        assertEquals(Read.good(cut), EventCut.TEXT_OR_NOW.read("from", cut));
+        assertEquals(Read.good(cut), new EventCut.InsideOrNow().read("from", cut));
     }
 }
