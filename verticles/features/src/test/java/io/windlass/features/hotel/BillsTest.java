@@ -76,6 +76,31 @@ class BillsTest {
     }
 
     @Test
+    void onlyTheFirstClickOnPayHasCreatedThePayment() {
+        inn.draft(0, 2, 1);
+        has(inn.pay("return_url", Inn.URL), "'created':true");
+        has(inn.pay("return_url", Inn.URL), "'created':false", "checkout_url");
+    }
+
+    @Test
+    void aRefundOfACancellationThatARestoreHasLostMakesNoFreeStay() {
+        String payment = book(5, 7, 1);
+        inn.ok(
+                "POST /v1/payments/{payment_id}/refunds",
+                payment,
+                "refund_id",
+                inn.id + "-c1",
+                "order_id",
+                payment,
+                "amount",
+                "200.00");
+        has(inn.show(), "'status':'PENDING'", "'balance':'200.00'");
+        pass(4);
+        has(inn.act("cancel"), "'refund':'200.00'");
+        has(inn.pay("account_id", "ann"), "already-cancelled");
+    }
+
+    @Test
     void aStayOutlivesItsFailedDebit() {
         String payment = inn.draft(0, 6, 1) + "-1";
         inn.pay("return_url", Inn.URL);

@@ -45,6 +45,7 @@ final class Accountant {
     private Charges charges;
     private boolean isConfirmed;
     private long goodwill;
+    private long recovered;
     private Optional<Bill.Proposal> pending;
     private Optional<TransferOrder.Party> successor;
     private Optional<Bill.Annulment> annulment;
@@ -65,6 +66,7 @@ final class Accountant {
         this.charges = before.charges();
         this.isConfirmed = before.isConfirmed();
         this.goodwill = before.goodwill();
+        this.recovered = before.recovered();
         this.pending = before.pending();
         this.successor = before.successor();
         this.annulment = before.annulment();
@@ -151,7 +153,10 @@ final class Accountant {
 
     /** Cancels the stay, or forgives more of a cancelled one. The author and the reason of the first time stand. */
     void cancel(String by, String reason, long credit, LocalDate firstOpen) {
-        Bill.Annulment first = annulment.orElse(new Bill.Annulment(by, reason, 0, before.refunded(0)));
+        Bill.Annulment first = annulment.orElse(new Bill.Annulment(by, reason, 0, before.refunded(0) - recovered));
+        // The cancellation that a restore has lost was in time for its refund.
+        goodwill += recovered;
+        recovered = 0;
         annulment = Optional.of(new Bill.Annulment(first.by(), first.reason(), credit, first.otherRefunds()));
         successor = Optional.empty();
         till.tenders(one -> !one.isOfChange()).forEach(till::withdraw);
@@ -217,7 +222,11 @@ final class Accountant {
         long elsewhere = standing.lost() == tender.standing().lost()
                 ? Math.max(0, after.refunded() - tender.refunded())
                 : after.granted() - tender.granted();
-        goodwill += elsewhere;
+        if (till.recovers(outcome.refundId()) && annulment.isEmpty()) {
+            recovered += elsewhere;
+        } else {
+            goodwill += elsewhere;
+        }
         annulment = annulment.map(
                 one -> new Bill.Annulment(one.by(), one.reason(), one.credit(), one.otherRefunds() + elsewhere));
         advance(tender, after);
@@ -336,6 +345,7 @@ final class Accountant {
                 till.next(),
                 isConfirmed,
                 goodwill,
+                recovered,
                 pending,
                 successor,
                 annulment,
@@ -345,6 +355,7 @@ final class Accountant {
     private void store() {
         long unpaid = bill().unpaid();
         goodwill = bill().standingGoodwill();
+        recovered = Math.min(recovered, Math.max(0, unpaid - goodwill));
         till.grant(-unpaid);
         till.refund(refundKind(), now.stay());
         now = now.with(status(bill()), now.money());

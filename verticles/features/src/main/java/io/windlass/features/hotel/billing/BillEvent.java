@@ -81,6 +81,7 @@ public sealed interface BillEvent extends RecordEvent<Hotels> {
                     Answer.Success.PENDING,
                     cause.isByCard()
                             ? HotelDocuments.online(id, Status.PENDING, shown, attempt, page, moment.position())
+                                    .opened(true)
                             : HotelDocuments.payment(id, Status.PENDING, shown, attempt, moment.position()));
         }
     }

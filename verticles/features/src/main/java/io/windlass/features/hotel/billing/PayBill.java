@@ -93,24 +93,29 @@ public record PayBill(
                 .map(card -> new Answer.Accepted(
                         Answer.Success.PENDING,
                         HotelDocuments.online(
-                                now.id(),
-                                Status.PENDING,
-                                state.money(now.id()).format(bill.total()),
-                                online.attempt(),
-                                card.isDebiting() ? "" : state.page(online),
-                                moment.position(now.money().paid()))));
+                                        now.id(),
+                                        Status.PENDING,
+                                        state.money(now.id()).format(bill.total()),
+                                        online.attempt(),
+                                        card.isDebiting() ? "" : state.page(online),
+                                        moment.position(now.money().paid()))
+                                .opened(true)));
     }
 
     static Reservation.Online page(int attempt, PaymentSettings.Ticket ticket) {
         return new Reservation.Online(attempt, ticket.token(), ticket.isStripe(), false);
     }
 
-    /** Only the request that has paid gets 201. */
+    /** Only the request that has paid gets 201, and only the one that has opened a page says so. */
     @Override
     public Answer repeated(Answer first) {
-        return first instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.CREATED
-                ? Answer.done(accepted.document())
-                : first;
+        if (first instanceof Answer.Accepted accepted
+                && accepted.document() instanceof HotelDocuments.Payment payment) {
+            return accepted.success() == Answer.Success.CREATED
+                    ? Answer.done(payment)
+                    : new Answer.Accepted(accepted.success(), payment.opened(false));
+        }
+        return first;
     }
 
     @Override

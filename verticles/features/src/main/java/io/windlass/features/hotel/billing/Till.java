@@ -56,6 +56,14 @@ final class Till {
         return next;
     }
 
+    /** Whether a refund has an id of the stay that a restore has lost. Its number is not given out again. */
+    boolean recovers(String refundId) {
+        int number = id.movementNumber(refundId).orElse(-1);
+        next = Math.max(next, number + 1);
+        return number >= 0
+                && refunds.stream().noneMatch(one -> one.progress().reference().equals(refundId));
+    }
+
     void put(Tender changed) {
         tenders.replaceAll(one -> one.number() == changed.number() ? changed : one);
     }

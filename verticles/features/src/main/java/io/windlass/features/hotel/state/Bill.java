@@ -23,6 +23,8 @@ import java.util.function.ToLongFunction;
  * @param movements the number of the next payment or refund
  * @param isConfirmed whether it was ever paid, or a bank debit has begun; the policy binds from then on
  * @param goodwill the part of the balance that refunds outside the hotel system have made, which nobody has to pay
+ * @param recovered the part that the refunds of changes and cancellations have made, which a restore has lost; it is
+ *     due until they are repeated
  * @param successor the account that pays once the checkout page is closed
  */
 public record Bill(
@@ -35,6 +37,7 @@ public record Bill(
         int movements,
         boolean isConfirmed,
         long goodwill,
+        long recovered,
         Optional<Proposal> pending,
         Optional<TransferOrder.Party> successor,
         Optional<Annulment> annulment,
@@ -104,7 +107,7 @@ public record Bill(
         return Math.max(
                 0,
                 refunded(credit - credit())
-                        - annulment.map(Annulment::otherRefunds).orElse(refunded(0)));
+                        - annulment.map(Annulment::otherRefunds).orElse(refunded(0) - recovered));
     }
 
     /** The worst state of its refunds. */

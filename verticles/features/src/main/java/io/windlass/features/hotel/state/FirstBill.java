@@ -38,6 +38,7 @@ record FirstBill(Reservation now, Folio folio, Aftermath aftermath) {
                 all.size(),
                 now.status().isPaid() || tenders.stream().anyMatch(Tender::isMade),
                 0,
+                0,
                 folio.pending().map(one -> new Bill.Proposal(one, Charges.of(one.target(), now.cancellation(), true))),
                 Optional.empty(),
                 Optional.of(annulment).filter(any -> now.status() == Status.CANCELLED),

@@ -12,6 +12,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.time.LocalDate;
 import java.util.List;
@@ -77,8 +78,24 @@ public final class HotelDocuments {
             Optional<String> checkoutUrl,
 
             @Property(value = "The log position.", example = "1:19")
-            String position)
-            implements RecordDocument {}
+            String position,
+
+            @Since(4) @Property(value = "Whether this request has opened the checkout page.", omitted = true)
+            Optional<Boolean> created)
+            implements RecordDocument {
+        /** A copy that says whether its request has opened the page, if it has one. */
+        public Payment opened(boolean isFirst) {
+            return new Payment(
+                    id,
+                    status,
+                    total,
+                    transactionId,
+                    paymentId,
+                    checkoutUrl,
+                    position,
+                    checkoutUrl.map(any -> isFirst));
+        }
+    }
 
     /** The answer to a change. */
     public record ChangedStay(
@@ -235,7 +252,7 @@ public final class HotelDocuments {
 
     public static Payment payment(Reservation.Id id, Status status, String total, int attempt, String position) {
         Optional<String> transfer = attempt == 0 ? Optional.empty() : Optional.of(id.transaction(attempt));
-        return new Payment(id, status, total, transfer, Optional.empty(), Optional.empty(), position);
+        return new Payment(id, status, total, transfer, Optional.empty(), Optional.empty(), position, Optional.empty());
     }
 
     /** The answer for a card payment; {@code page} is empty once it is paid. */
@@ -248,7 +265,8 @@ public final class HotelDocuments {
                 Optional.empty(),
                 Optional.of(id.transaction(attempt)),
                 page.isEmpty() ? Optional.empty() : Optional.of(page),
-                position);
+                position,
+                Optional.empty());
     }
 
     public static Malformed ownAccount() {

@@ -12,6 +12,7 @@ import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.Tenant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * A reservation.
@@ -56,6 +57,12 @@ public record Reservation(
         /** The id of a refund, or of the payment for a change. */
         public String movement(int number) {
             return reservationId + "-c" + number;
+        }
+
+        /** The number that {@link #movement} has made an id of; empty for any other id. */
+        public OptionalInt movementNumber(String id) {
+            String number = id.startsWith(reservationId + "-c") ? id.substring(reservationId.length() + 2) : "";
+            return number.matches("[0-9]{1,6}") ? OptionalInt.of(Integer.parseInt(number)) : OptionalInt.empty();
         }
 
         public Hotel.Id hotelId() {
