@@ -94,6 +94,11 @@ class PaymentIT {
             client.post("/v1/accounts/payments:pending:s1/unfreeze", "{}").expect(200);
             Await.until(() -> client.get("/metrics").body().contains("windlass_payments_stuck{kind=\"debts\"} 1"));
             for (String account : List.of("ann", "ben", "cy", "di")) {
+                client.post(
+                                "/v1/payments/p-1/refunds",
+                                refund(account, "1.00").replace("}", ",\"to_account\":\"" + account + "\"}"))
+                        .expect(422)
+                        .has("/code", "destination-not-found");
                 client.put("/v1/accounts/" + account, "{\"currency\":\"USD\"}").expect(201);
                 client.post(
                                 "/v1/payments/p-1/refunds",

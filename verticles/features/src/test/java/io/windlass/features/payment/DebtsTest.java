@@ -77,6 +77,9 @@ class DebtsTest {
         assertHas(shop.call("GET /v1/payments/stuck"), "'amount':'10.00','currency':'USD','last_result':'owed'");
         assertEquals(1, count("debts"));
         assertHas(refundTo("payments:fees:USD"), "invalid-field");
+        assertHas(refundTo("nobody"), "destination-not-found");
+        shop.wallet("PUT /v1/accounts/{account_id}", "account_id", "eve", "currency", "EUR");
+        assertHas(refundTo("eve"), "currency-mismatch");
         refundTo("ann");
         shop.book();
         assertHas(refundTo("ann"), "SUCCEEDED", "'to_account':'ann'");
@@ -154,6 +157,7 @@ class DebtsTest {
 
     @Test
     void aLiveTenantNeverFallsBackToTheSandbox() {
+        shop.wallet("PUT /v1/accounts/{account_id}", "account_id", "ann", "currency", "USD");
         shop.sell("p-1", "o-1");
         shop.open("p-2", "o-2");
         shop.call("PUT /v1/psp/stripe", "secret_key", "sk_live_1");

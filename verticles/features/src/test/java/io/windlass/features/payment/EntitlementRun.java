@@ -164,8 +164,10 @@ final class EntitlementRun {
     private void refund(Sale sale, long amount, int way) {
         String id = "r-" + step;
         assertHas(shop.refund(sale.payment, sale.order, id, text(sale.kept() + sale.owed() + 1)), "refund-too-large");
-        sale.promise(amount);
-        sale.received += way == 5 ? 0 : amount;
+        if (way != 5) {
+            sale.promise(amount);
+            sale.received += amount;
+        }
         if (way < 4) {
             assertHas(shop.refund(sale.payment, sale.order, id, text(amount)), "SUCCEEDED");
             sale.byCard.put(id, amount);
@@ -185,7 +187,7 @@ final class EntitlementRun {
                         text(amount),
                         "to_account",
                         way == 4 ? "ann" : "nobody"),
-                "PENDING");
+                way == 4 ? "PENDING" : "destination-not-found");
     }
 
     private void simulate(Sale sale, String event, String member, Object value) {

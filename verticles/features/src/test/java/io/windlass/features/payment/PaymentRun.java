@@ -336,8 +336,8 @@ public final class PaymentRun {
 
     private void repeatStuck() {
         RestoreRun.openEntries(node)
-                .forEach(one -> submit(
-                        new EntryCommand.AssignEntry(one.id(), Optional.empty(), Optional.empty(), true, "our loss")));
+                .forEach(one -> submit(new EntryCommand.AssignEntry(
+                        one.id(), Optional.empty(), Optional.empty(), true, false, "our loss")));
         var found = (Finding.Found<Payments>) node.payments.read(
                 () -> new ListStuck(0, 1_000, Optional.empty()).ask(node.payments.committed, node.committedMoment()));
         var stuck = (ListStuck.Stuck) ((Answer.Accepted) found.answer()).document();

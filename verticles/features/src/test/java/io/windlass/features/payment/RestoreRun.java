@@ -193,7 +193,8 @@ public final class RestoreRun {
                     Optional.of(listed.destination().replace("acct_", "s")).filter(id -> listed.isTransfer());
             if (listed.owner() == ListedEntry.Owner.HOLDER
                     && (seller.isEmpty() || entry.gross().units() < 0)) {
-                submit(new EntryCommand.AssignEntry(entry.id(), Optional.empty(), seller, seller.isEmpty(), "ours"));
+                submit(new EntryCommand.AssignEntry(
+                        entry.id(), Optional.empty(), seller, seller.isEmpty(), false, "ours"));
             }
         }
     }

@@ -17,6 +17,7 @@ import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.kernel.effect.CallResult;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -43,20 +44,71 @@ class StripeAccountsTest {
         }
     }
 
-    private static long readsSince(Shop shop, int tenant) {
-        String url = shop.answer("feed Id[tenant=" + tenant, EMPTY).url();
-        return Long.parseLong(url.replaceAll(".*gte%5D=([0-9]+).*", "$1")) * 1_000_000_000L;
+    private static long bound(String url, String name) {
+        return Long.parseLong(url.replaceAll(".*" + name + "%5D=([0-9]+).*", "$1")) * 1_000_000_000L;
+    }
+
+    private static Map<String, Object> charge(int tenant, long nanos) {
+        Map<String, Object> entry = new HashMap<>(entry(
+                "txn_of_" + tenant,
+                "charge",
+                3_000,
+                Map.of(
+                        "id",
+                        "ch_" + tenant,
+                        "payment_intent",
+                        "pi_" + tenant,
+                        "amount",
+                        3_000L,
+                        "metadata",
+                        Map.of("payment_id", "p-0", "tenant", "" + tenant))));
+        entry.put("created", nanos / 1_000_000_000L);
+        return entry;
+    }
+
+    private static CallResult page(Map<String, Object> entry) {
+        return StripeModel.ok(Map.of("data", List.of(entry)));
+    }
+
+    private String assign(String member) {
+        String answer =
+                shop.call("POST /v1/psp/entries/assign", "entry_id", "txn_1", member, true, "reason", "invoice");
+        shop.book();
+        return answer;
+    }
+
+    @Test
+    void theFeeOfASharedAccountStaysOpenUntilATenantAcceptsIt() {
+        join(shop, 0);
+        shop.answer("feed", page(charge(1, shop.node.nowNanos())));
+        answerLater("feed", FEE);
+        shop.book();
+        assertHas(shop.call("GET /v1/psp/entries"), "OPEN", "tenants share the account");
+        assertEquals(0, shop.node.posted("costs:USD"));
+        assertHas(assign("accept"), "ASSIGNED");
+        assertHas(assign("other_tenant"), "entry-not-open");
+        assertEquals(-5, shop.node.posted("costs:USD"));
+    }
+
+    @Test
+    void theFirstReaderTakesBackAFeeWhenItMeetsAnotherTenant() {
+        join(shop, 0);
+        shop.answer("feed", FEE);
+        shop.book();
+        assertEquals(-5, shop.node.posted("costs:USD"));
+        answerLater("feed", page(charge(1, shop.node.nowNanos())));
+        assertHas(assign("other_tenant"), "ASSIGNED");
+        assertEquals(0, shop.node.posted("costs:USD"));
+        assertHas(shop.call("GET /v1/audit/payments"), "'mismatches':0");
     }
 
     @Test
     void twoTenantsWithKeysOfOneAccountBookItsFeeOnce() {
         join(shop, 0);
         join(shop, 1);
-
         shop.answer("feed Id[tenant=1", FEE);
         shop.answer("feed Id[tenant=0", FEE);
-        shop.book();
-        assertEquals(1, shop.committed().entries.all.count());
+        assertHas(assign("accept"), "entry-of-other-tenant");
         assertEquals(0, shop.node.posted("costs:USD"));
     }
 
@@ -75,20 +127,51 @@ class StripeAccountsTest {
     }
 
     @Test
-    void aFirstPaymentSoonAfterARestoreHasTheLostTimeRead() {
-        Shop restored = shop;
+    void aFirstPaymentLongAfterTheRestoreOfAnOldBackupFindsTheLostEntries() {
+        int backup = shop.node.log().size();
+        long lostNanos = shop.node.nowNanos();
+        shop.pass(Duration.ofDays(20));
+        Shop restored = shop.restored(backup, 1);
+        restored.seller("20");
+        restored.pass(Duration.ofDays(30));
+        long firstNanos = restored.node.nowNanos();
+        join(restored, 1);
+        join(restored, 2);
+        CallResult lost = page(charge(1, lostNanos));
         for (int tenant = 1; tenant <= 2; tenant++) {
-            long backupNanos = restored.node.nowNanos();
-            int backup = restored.node.log().size();
-            restored.pass(Duration.ofDays(tenant == 1 ? 2 : 20));
-            restored = restored.restored(backup, tenant);
-            join(restored, tenant);
-            assertTrue(readsSince(restored, tenant) <= backupNanos);
+            String search = restored.answer("feed Id[tenant=" + tenant, lost).url();
+            assertTrue(bound(search, "gte") <= lostNanos && bound(search, "lte") < firstNanos, search);
         }
-        long restoreNanos = restored.node.nowNanos();
-        restored.pass(Duration.ofDays(8));
-        join(restored, 3);
-        assertTrue(readsSince(restored, 3) > restoreNanos);
+        assertTrue(bound(restored.answer("feed Id[tenant=1", lost).url(), "gte") <= lostNanos);
+        assertTrue(bound(restored.answer("feed Id[tenant=2", EMPTY).url(), "gte")
+                > firstNanos - Duration.ofHours(1).toNanos());
+        assertEquals(1, restored.committed().entries.openCount());
+    }
+
+    @Test
+    void aRefundThatHasTakenTheIdOfALostOneLeavesTheRestOwed() {
+        sell();
+        Shop restored = shop.restored(shop.node.log().size(), 1);
+        restored.refund("p-1", "o-1", "r-1", "30.00");
+        restored.pass(Duration.ofMinutes(5));
+        restored.answer(
+                "feed",
+                page(entry(
+                        "txn_2",
+                        "refund",
+                        -1_000,
+                        Map.of(
+                                "id",
+                                "re_1",
+                                "payment_intent",
+                                "pi_1",
+                                "amount",
+                                1_000L,
+                                "metadata",
+                                Map.of("refund_id", "r-1", "tenant", "0")))));
+        restored.book();
+        assertHas(restored.call("GET /v1/refunds/{refund_id}", "refund_id", "r-1"), "FAILED");
+        assertHas(restored.show("p-1"), "'owed':'20.00'");
     }
 
     @Test

@@ -244,6 +244,8 @@ public final class StripeModel {
             List<Map<String, Object>> rest = entries.stream()
                     .skip(after + 1L)
                     .filter(one -> (Long) one.get("created") >= Long.parseLong(query.get("created[gte]")))
+                    .filter(one -> !query.containsKey("created[lte]")
+                            || (Long) one.get("created") <= Long.parseLong(query.get("created[lte]")))
                     .toList();
             int limit = Integer.parseInt(query.get("limit"));
             return ok(Map.of("data", rest.stream().limit(limit).toList(), "has_more", rest.size() > limit));

@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
@@ -87,6 +88,11 @@ public final class Tables {
             public <R> Rows<R> rows(RowType<R> type) {
                 used.set(all.indexOf(named(type)));
                 return typed(named(type).committed());
+            }
+
+            @Override
+            public <R> Optional<Rows<R>> foreignRows(RowType<R> type) {
+                return Optional.ofNullable(tables.get(type.name())).map(table -> typed(table.committed()));
             }
 
             @Override

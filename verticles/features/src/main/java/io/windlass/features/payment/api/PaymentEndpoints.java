@@ -19,7 +19,6 @@ import io.windlass.features.payment.reconciliation.BookQuestion;
 import io.windlass.features.payment.reconciliation.LedgerAudit;
 import io.windlass.features.payment.reconciliation.RunCommand;
 import io.windlass.features.payment.refunds.RefundCommand;
-import io.windlass.features.payment.reports.EntryCommand;
 import io.windlass.features.payment.sandbox.FaultCommand;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.sandbox.ProviderCommand;
@@ -29,7 +28,6 @@ import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
-import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
@@ -79,8 +77,6 @@ public final class PaymentEndpoints {
                     .asks(PaymentQuestion.ShowDispute.class, Dispute.Shown.class),
             get(728, "/v1/psp", READ, "Shows the payment provider and its mode")
                     .asks(PaymentQuestion.ShowProvider.class, ProviderView.class),
-            post(740, "/v1/psp/entries/assign", OPERATE, "Assigns an open entry to an order or a seller")
-                    .submits(EntryCommand.AssignEntry.class, ProviderEntry.Shown.class),
             RecordEndpoint.delete(730, STRIPE, OPERATE, "Returns the tenant to the node's provider")
                     .submits(ModeCommand.RemoveStripeAccount.class, ProviderView.class),
             get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
@@ -130,7 +126,7 @@ public final class PaymentEndpoints {
         Endpoint<Payments> refund = NewRefund.endpoint(PAYMENT + "/refunds");
         return Stream.of(
                         asked.map(PaymentEndpoints::home),
-                        Stream.of(with(refund, refund.verb())),
+                        Stream.of(with(refund, refund.verb()), EntryAssignments.ENDPOINT),
                         SANDBOX.stream()
                                 .map(one -> settings.psp() == Psp.SANDBOX ? home(one) : with(one, PaymentPages.off())),
                         ListEndpoints.ALL.stream(),

@@ -90,7 +90,11 @@ public record StripeFeed(
      * @param last the id of the page's last entry
      * @param newestSeconds the time of its newest entry
      */
-    public record Reading(Round asked, Ending ending, String last, long newestSeconds, String result) {}
+    public record Reading(Round asked, Ending ending, String last, long newestSeconds, String result) {
+        public boolean endsRound() {
+            return ending == Ending.LAST || ending == Ending.REFUSED || (ending == Ending.TOO_LARGE && asked.size == 0);
+        }
+    }
 
     /** A feed that begins with a payment which opened at {@code nanos}. */
     public static StripeFeed begin(Id id, long nanos) {
@@ -171,7 +175,7 @@ public record StripeFeed(
             case REFUSED -> new Round(asked.sinceSeconds, "", 0, newest, PAGE_SIZE);
             case FAILED -> asked;
         };
-        boolean isOver = ending == Ending.LAST || ending == Ending.REFUSED;
+        boolean isOver = reading.endsRound();
         long rest = wishes.sequence > asked.sequence ? SECOND : pollSeconds * SECOND;
         long pause = ending == Ending.FAILED ? BACKOFF.nanos(failures + 1) : isOver ? rest : 0;
         return new StripeFeed(

@@ -166,12 +166,36 @@ public record Refunds(Payments state, Moment moment) {
     public static boolean isLost(Payments state, Payment.Id payment, ProviderReport report) {
         return !report.refundId().isEmpty()
                 && report.amount() > 0
-                && !state.refunds.contains(new Refund.Id(payment.tenant(), report.refundId()))
-                && find(state, payment, report).isEmpty();
+                && find(state, payment, report)
+                        .map(ours -> hasTakenItsId(state, ours, report))
+                        .orElseGet(() -> !state.refunds.contains(new Refund.Id(payment.tenant(), report.refundId())));
     }
 
-    /** Books a refund that {@link #isLost} under its own id, so that a repeated request finds it. */
+    /** Whether a refund of another amount has got the id of a lost one, before the node read that back. */
+    private static boolean hasTakenItsId(Payments state, Refund ours, ProviderReport lost) {
+        return state.serials.gap().isPresent()
+                && ours.amount() != lost.amount()
+                && state.refunding.contains(ours.id())
+                && state.books.standing(ours).providerId().isEmpty();
+    }
+
+    /**
+     * Books a refund that {@link #isLost} under its own id, so that a repeated request finds it. A refund that has taken
+     * this id fails, and the buyer is owed what the lost one does not cover.
+     */
     public void recover(Payment payment, ProviderReport report, String orderId) {
+        Optional<Refund> usurper = find(state, payment.id(), report);
+        usurper.ifPresent(one -> fail(one, "Stripe has another refund with this id", 0));
+        Refund lost = recover(
+                state.payment(payment.id()),
+                report,
+                orderId,
+                usurper.isEmpty() ? report.refundId() : report.providerId());
+        usurper.ifPresent(
+                any -> state.books.refunds.put(state.books.standing(lost).knownAs(report.providerId())));
+    }
+
+    private Refund recover(Payment payment, ProviderReport report, String orderId, String id) {
         Optional<Order> order =
                 payment.orders().size() == 1 ? payment.orders().stream().findFirst() : payment.order(orderId);
         if (order.filter(one -> one.left()
@@ -180,18 +204,15 @@ public record Refunds(Payments state, Moment moment) {
                                         .owed(payment.orders().indexOf(one))
                         >= report.amount())
                 .isEmpty()) {
-            adopt(payment, report, report.refundId());
-            return;
+            return adopt(payment, report, id);
         }
         Refund refund = new Refund(
-                freeId(payment, report.refundId()),
-                payment.id().paymentId(),
-                order.get().orderId(),
-                report.amount());
+                freeId(payment, id), payment.id().paymentId(), order.get().orderId(), report.amount());
         begin(refund);
         new Adjustments(state, moment).release(record(refund));
         // A later claim that was booked first may now take all that is left.
         new Claiming(state, payment.id(), moment).add(Claims.NONE, refund.purpose("refund"));
+        return refund;
     }
 
     /** Ends a pending refund that the provider has confirmed. */

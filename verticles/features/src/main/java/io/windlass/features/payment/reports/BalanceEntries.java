@@ -201,9 +201,9 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         }
     }
 
-    /** Takes back an entry that was booked as unallocated. */
+    /** Takes back an entry that was booked as one of no payment or payout. */
     void unbook(BalanceEntry entry, Purpose purpose) {
-        add(Ledger.UNALLOCATED, entry.gross(), -1, purpose);
+        add(entry.kind().account(), entry.gross(), -1, purpose);
         add(Ledger.COSTS, fee(entry), 1, purpose);
     }
 

@@ -78,11 +78,13 @@ public sealed interface EntryCommand extends PaymentCommand {
             }
             return state.stripe.isBooked(id, entryId)
                     ? state.stripe.payment(id, listed.intent()).isPresent()
-                    : page.isEmpty() || owner(state, listed) != ListedEntry.Owner.OTHER;
+                    : page.isEmpty()
+                            || owner(state, listed) != ListedEntry.Owner.OTHER
+                            || state.entries.seemsUnshared(id);
         }
 
         /**
-         * The owner by the books, or else by the metadata; never the holder. Of several holders, the first reader wins.
+         * The owner by the books, or else by the metadata; never the holder.
          */
         ListedEntry.Owner owner(Payments state, ListedEntry listed) {
             if (state.stripe.payment(id, listed.intent()).isPresent()) {
@@ -91,11 +93,7 @@ public sealed interface EntryCommand extends PaymentCommand {
             if (listed.owner() != ListedEntry.Owner.HOLDER) {
                 return listed.owner();
             }
-            return isHolder
-                            && !state.stripe.isBooked(
-                                    StripeFeed.Id.ANY, listed.entry().entryId())
-                    ? ListedEntry.Owner.READER
-                    : ListedEntry.Owner.OTHER;
+            return isHolder ? ListedEntry.Owner.READER : ListedEntry.Owner.OTHER;
         }
     }
 
@@ -113,6 +111,9 @@ public sealed interface EntryCommand extends PaymentCommand {
             @Property(value = "Whether the money stays where it is booked.", defaultValue = "false")
             boolean accept,
 
+            @Property(value = "Whether it belongs to another tenant of the account.", defaultValue = "false")
+            boolean otherTenant,
+
             @Property(value = "The reason.", example = "a damaged book", min = 1, max = 500)
             String reason)
             implements EntryCommand {
@@ -122,16 +123,18 @@ public sealed interface EntryCommand extends PaymentCommand {
             if (found.isEmpty()) {
                 return Outcome.refused(PaymentRejection.ENTRY_NOT_FOUND);
             }
-            if (Stream.of(orderId.isPresent(), sellerId.isPresent(), accept)
+            if (Stream.of(orderId.isPresent(), sellerId.isPresent(), accept, otherTenant)
                             .filter(named -> named)
                             .count()
                     != 1) {
                 return Outcome.answered(new Malformed(
-                        FieldType.INVALID_FIELD, "order_id", "send exactly one of order_id, seller_id and accept"));
+                        FieldType.INVALID_FIELD,
+                        "order_id",
+                        "send exactly one of order_id, seller_id, accept and other_tenant"));
             }
             ProviderEntry entry = found.get();
             if (!entry.isOpen()) {
-                return isRepeated(entry.match())
+                return isRepeated(entry.match()) && entry.isBooked() != otherTenant
                         ? PaymentCommand.done(entry.shown())
                         : Outcome.refused(PaymentRejection.ENTRY_NOT_OPEN);
             }
@@ -147,6 +150,12 @@ public sealed interface EntryCommand extends PaymentCommand {
         }
 
         private Optional<PaymentRejection> refusal(Payments state, ProviderEntry entry) {
+            if (otherTenant) {
+                return Optional.of(PaymentRejection.ENTRY_OF_THIS_TENANT).filter(any -> !entry.isOfHolder());
+            }
+            if (state.entries.isBookedByOther(id)) {
+                return Optional.of(PaymentRejection.ENTRY_OF_OTHER_TENANT);
+            }
             if (accept) {
                 return Optional.empty();
             }

@@ -34,32 +34,26 @@ public sealed interface EntryEvent extends PaymentEvent {
             FeedProgress before = state.entries
                     .progress
                     .find(id)
-                    .orElse(new FeedProgress(
-                            id,
-                            new FeedProgress.Reader(cause.reader().keyHash(), 0),
-                            feed.request().sinceSeconds() * 1_000_000_000L,
-                            "",
-                            0,
-                            List.of()));
-            boolean isNewReader = !before.reader().equals(cause.reader());
-            List<ListedEntry> unclaimed =
-                    of(state, ListedEntry.Owner.UNKNOWN).limit(1).toList();
-            state.entries.progress.put(new FeedProgress(
-                    id,
+                    .orElseGet(() -> FeedProgress.first(id, feed.request().sinceSeconds() * 1_000_000_000L, 0)
+                            .read(new FeedProgress.Reader(cause.reader().keyHash(), 0), "", List.of(), 0));
+            List<ListedEntry> unclaimed = of(state, ListedEntry.Owner.UNKNOWN)
+                    .limit(before.isSearching() ? 0 : 1)
+                    .toList();
+            state.entries.progress.put(before.read(
                     cause.reader(),
-                    before.sinceNanos(),
-                    cause.page()
-                            .map(StripeFeed.Reading::last)
-                            .filter(last -> !last.isEmpty())
-                            .orElse(before.knownEntry()),
-                    isNewReader ? moment.sequence() : before.catchUpSequence(),
-                    unclaimed));
+                    cause.page().map(StripeFeed.Reading::last).orElse(""),
+                    unclaimed,
+                    moment.sequence()));
             StripeFeed next = cause.page()
                     .filter(page -> unclaimed.isEmpty())
                     .map(page -> feed.after(page, false, cause.pollSeconds(), moment))
                     .orElse(feed.repeated(moment));
-            state.stripe.feeds.put(isNewReader ? next.woken(0, moment) : next);
+            state.stripe.feeds.put(before.reader().equals(cause.reader()) ? next : next.woken(0, moment));
             state.serials.noteAlive(moment);
+            if (before.isSearching()) {
+                search(state, next, moment);
+                return;
+            }
             Matching matching = new Matching(state, id, moment);
             of(state, ListedEntry.Owner.OTHER).map(ListedEntry::entry).forEach(matching::disown);
             of(state, ListedEntry.Owner.READER)
@@ -67,12 +61,25 @@ public sealed interface EntryEvent extends PaymentEvent {
                     .forEach(matching::take);
         }
 
+        /** Books nothing. After the last page, the feed begins anew at the tenant's oldest entry. */
+        private void search(Payments state, StripeFeed feed, Moment moment) {
+            cause.entries().stream()
+                    .filter(one -> one.owner() == ListedEntry.Owner.READER)
+                    .forEach(one -> state.entries.found(feed.id(), one.createdAtNanos()));
+            if (cause.page().filter(StripeFeed.Reading::endsRound).isPresent()) {
+                long since =
+                        state.entries.progress.find(feed.id()).orElseThrow().sinceNanos();
+                state.stripe.feeds.put(feed.moved(since, moment));
+                state.entries.progress.put(FeedProgress.first(feed.id(), since, 0));
+            }
+        }
+
         private Stream<ListedEntry> of(Payments state, ListedEntry.Owner owner) {
             return cause.entries().stream().filter(one -> cause.owner(state, one) == owner);
         }
     }
 
-    /** An open entry went to an order or a seller, or was accepted where it is. */
+    /** An open entry went to an order, a seller, the tenant or another tenant. */
     @Message(value = 0x07C4, format = 4)
     record EntryAssigned(EntryCommand.AssignEntry cause) implements EntryEvent {
         @Override
@@ -87,7 +94,9 @@ public sealed interface EntryEvent extends PaymentEvent {
                     cause.reason()));
             Matching matching = new Matching(state, entry.feed(), moment);
             if (cause.accept()) {
-                state.entries.put(entry);
+                state.entries.put(matching.book(entry));
+            } else if (cause.otherTenant()) {
+                state.entries.put(matching.unpark(entry));
             } else if (payment.isPresent()) {
                 matching.assign(entry, payment.get());
             } else {
@@ -119,13 +128,14 @@ public sealed interface EntryEvent extends PaymentEvent {
                     .filter(feed -> feed.result().equals(StripeFeed.OTHER_ACCOUNT))
                     .ifPresent(feed -> {
                         long now = moment.timeNanos();
-                        state.stripe.feeds.put(
-                                feed.moved(state.serials.lostSince(now).orElse(now), moment));
-                        state.entries.progress.put(state.entries
+                        long since = state.entries
                                 .progress
                                 .find(feed.id())
                                 .orElseThrow()
-                                .moved());
+                                .sinceNanos();
+                        state.stripe.feeds.put(feed.moved(now, moment));
+                        state.entries.progress.put(FeedProgress.first(feed.id(), since, 0));
+                        state.stripe.search(feed.id(), now);
                     });
         }
 

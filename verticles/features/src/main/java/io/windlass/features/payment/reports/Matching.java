@@ -34,6 +34,9 @@ import java.util.OptionalLong;
  * the list is never read again for it. Used by events only.
  */
 record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
+    /** Stripe bills some fees monthly. */
+    private static final long MONTH_NANOS = 31 * 86_400_000_000_000L;
+
     /** Keeps and books a new entry. A webhook or a round of format 3 may have booked it already. */
     void take(ListedEntry listed) {
         ProviderEntry.Id id = new ProviderEntry.Id(feed.tenant(), listed.entry().entryId());
@@ -42,17 +45,39 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
                 .find(new BalanceEntry.Id(feed, id.entryId()))
                 .map(one -> one.isFinal() ? Booking.ALLOCATED : Booking.UNALLOCATED)
                 .orElse(Booking.NONE);
-        if (listed.owner() == ListedEntry.Owner.HOLDER) {
-            state.stripe.entries.put(
-                    new BalanceEntry.Booked(new BalanceEntry.Id(StripeFeed.Id.ANY, id.entryId()), true));
-        }
+
         if (!state.entries.all.contains(id)) {
             match(new ProviderEntry(id, feed.psp(), listed, booking, matched("")));
             revisit(
                     listed.isTransfer()
                             ? Subject.PAYOUT.of(feed, listed.reference())
                             : Subject.INTENT.of(feed, listed.intent()));
+            if (listed.owner() == ListedEntry.Owner.HOLDER && state.entries.seemsUnshared(feed)) {
+                state.entries.linkNewest(Subject.HOLDER.of(feed, ""), id);
+            }
+            if (listed.isCharge()) {
+                wake(new Payment.Id(feed.tenant(), listed.reference()));
+            }
         }
+    }
+
+    /** Reads a session that waits for its webhook, since it has a charge. */
+    private void wake(Payment.Id id) {
+        state.sessions
+                .find(id)
+                .filter(one -> one.awaitsWebhook(state.payment(id)))
+                .ifPresent(one -> state.askStripe(id, one.step(), moment));
+    }
+
+    /** Notes that another tenant uses the account, and opens the recent entries that may be that tenant's. */
+    private void share() {
+        state.entries.progress.put(
+                state.entries.progress.find(feed).orElseThrow().shared());
+        state.entries.linked(Subject.HOLDER.of(feed, "")).stream()
+                .filter(one ->
+                        one.booking() == Booking.UNALLOCATED && one.match().status() != Status.ASSIGNED)
+                .filter(one -> one.listed().createdAtNanos() > moment.timeNanos() - MONTH_NANOS)
+                .forEach(one -> match(unpark(one)));
     }
 
     /** Marks an entry as another tenant's, and takes it back if format 3 has booked it. */
@@ -62,6 +87,9 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
             ledger().unbook(entry, BalanceEntries.purpose("entry of another tenant", entry));
         }
         state.stripe.entries.put(new BalanceEntry.Booked(id, true));
+        if (state.entries.seemsUnshared(feed)) {
+            share();
+        }
     }
 
     /** Matches the entries that have waited for news of a session. */
@@ -90,7 +118,8 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
                         .map(payment -> ofPayment(entry, payment))
                         .orElseGet(() -> ofUnknownIntent(entry));
             case TRANSFER -> ofTransfer(entry);
-            case FEE, BANK -> park(entry);
+            case FEE, BANK ->
+                isContested(entry) ? entry.with(open("", List.of(), "tenants share the account")) : book(entry);
             default -> park(entry).with(open("", List.of(), "it belongs to no payment or payout"));
         };
         state.entries.put(after);
@@ -255,17 +284,31 @@ record Matching(Payments state, StripeFeed.Id feed, Moment moment) {
         }
     }
 
+    /** Whether only an operator knows which of the account's tenants has caused an entry. */
+    private boolean isContested(ProviderEntry entry) {
+        return entry.isOfHolder()
+                && !entry.isBooked()
+                && (state.entries.isBookedByOther(entry.id())
+                        || (feed.psp().isOwn() && !state.entries.seemsUnshared(feed)));
+    }
+
     private ProviderEntry park(ProviderEntry entry) {
+        return isContested(entry) ? entry : book(entry);
+    }
+
+    /** Books an entry in the account for those of its kind that belong to no payment. */
+    ProviderEntry book(ProviderEntry entry) {
         if (entry.booking() == Booking.NONE) {
             ledger().bookUnknown(entry.listed().entry());
         }
         return entry.with(Booking.UNALLOCATED);
     }
 
-    private void unpark(ProviderEntry entry) {
+    ProviderEntry unpark(ProviderEntry entry) {
         if (entry.booking() == Booking.UNALLOCATED) {
             ledger().unbook(entry.listed().entry(), purpose("matched entry", entry));
         }
+        return entry.with(Booking.NONE);
     }
 
     /** Leaves only the fee of an entry whose amount the caller books. */

@@ -1,7 +1,9 @@
 package io.windlass.features.payment.reports;
 
 import io.windlass.features.payment.charges.Income;
+import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.payment.provider.StripeRequest;
+import io.windlass.features.payment.state.FeedProgress;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentEvent;
@@ -29,6 +31,11 @@ public sealed interface StripeEvent extends PaymentEvent {
             if (cause.news().isPaid()) {
                 state.sessions.put(session.with(Step.WATCH, session.retry().done()));
                 new Income(state, payment, moment).take("paid");
+                state.entries
+                        .progress
+                        .find(state.stripe.feed(cause.id()))
+                        .ifPresent(one ->
+                                state.entries.progress.put(one.withWebhooks(cause.attempt() == StripeCommand.MESSAGE)));
             } else if (cause.news().isExpired()) {
                 state.sessions.put(session.with(Step.WATCH, session.retry().done()));
                 state.fail(payment, reasonOr("not paid in time"), moment);
@@ -49,6 +56,14 @@ public sealed interface StripeEvent extends PaymentEvent {
             boolean isDebit = state.books.isOpen(payment.id().tenant())
                     && (cause.news().isComplete() || payment.status() == Status.PROCESSING || isLate);
             Retry again = isDebit ? StripeRequest.patiently(session.retry(), now) : session.again(payment, now);
+            long expiry = payment.checkout().expiresAtNanos();
+            if (!session.sessionId().isEmpty()
+                    && payment.isOpen()
+                    && !isDebit
+                    && again.nextNanos() < expiry
+                    && isReported(state)) {
+                again = new Retry(again.attempts(), again.firstNanos(), expiry);
+            }
             Retry next = isNone ? session.retry().done() : again;
             state.sessions.put(session.with(nextStep(session, payment), next));
             if (isNone) {
@@ -69,6 +84,18 @@ public sealed interface StripeEvent extends PaymentEvent {
                 state.payments.put(
                         payment.with(payment.status(), new Payment.Attempt(now, cause.reason(), next.nextNanos())));
             }
+        }
+
+        /** Whether a webhook will report the charge, or else the feed, so that an open page needs no polls. */
+        private boolean isReported(Payments state) {
+            StripeFeed.Id id = state.stripe.feed(cause.id());
+            return state.entries
+                            .progress
+                            .find(id)
+                            .filter(FeedProgress::hasWebhooks)
+                            .isPresent()
+                    && state.stripe.feeds.find(id).orElseThrow().result().isEmpty()
+                    && state.entries.linked(cause.id()).isEmpty();
         }
 
         private String reasonOr(String usual) {

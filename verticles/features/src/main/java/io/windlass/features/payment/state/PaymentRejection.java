@@ -50,7 +50,9 @@ public enum PaymentRejection implements Rejection {
     REFUND_OF_TEST_MONEY(1_741, 422, Retry.NEVER, "A live tenant cannot refund test money to an account"),
     ENTRY_OPEN(1_742, 409, Retry.LATER, "The entry is open: assign it with POST /v1/psp/entries/assign"),
     AMOUNT_TOO_SMALL(1_745, 422, Retry.NEVER, "The amount is below the provider's minimum charge"),
-    MOVE_BLOCKED(1_746, 409, Retry.LATER, "A refund or payout is unconfirmed at the old account: set its key again");
+    MOVE_BLOCKED(1_746, 409, Retry.LATER, "A refund or payout is unconfirmed at the old account: set its key again"),
+    ENTRY_OF_OTHER_TENANT(1_747, 409, Retry.LATER, "Another tenant of the account has booked the entry"),
+    ENTRY_OF_THIS_TENANT(1_748, 422, Retry.NEVER, "The entry names a payment or payout of this tenant");
 
     private final Terms terms;
 

@@ -8,6 +8,7 @@ import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.Payees;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
@@ -111,6 +112,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public final Reconciliations reconciliations;
     public final Risks risks;
     public final Serials serials;
+    public final Payees payees;
     public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
@@ -139,6 +141,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.archive = ARCHIVE.in(tables);
         TableSource source = archive.tables();
         this.settings = settings;
+        this.payees = new Payees(tables);
         this.sellers = Seller.ROWS.in(source);
         this.sellersByName =
                 sellers.namedBy(row -> row.id().tenant(), row -> row.id().sellerId());

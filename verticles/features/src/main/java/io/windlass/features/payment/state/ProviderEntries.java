@@ -9,6 +9,7 @@ import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The kept entries of Stripe. Only events of format 4 create their rows. */
@@ -32,6 +33,7 @@ public final class ProviderEntries {
         PAYOUT,
         SELLER,
         DESTINATION,
+        HOLDER,
         ALL;
 
         /** The key of one of them; the names of the constants are stored. */
@@ -73,9 +75,32 @@ public final class ProviderEntries {
 
     /** Stores an entry, and counts it while it is open. Called by events only. */
     public void put(ProviderEntry entry) {
-        all.find(entry.id()).ifPresent(before -> count(before, -1));
+        Optional<ProviderEntry> before = all.find(entry.id());
+        before.ifPresent(one -> count(one, -1));
         all.put(entry);
         count(entry, 1);
+        if (entry.isOfHolder()
+                && entry.isBooked() != before.filter(ProviderEntry::isBooked).isPresent()) {
+            state.stripe.entries.put(new BalanceEntry.Booked(
+                    new BalanceEntry.Id(StripeFeed.Id.ANY, entry.id().entryId()), entry.isBooked()));
+        }
+    }
+
+    /** Whether another tenant of this partition has booked an entry that no node has caused. */
+    public boolean isBookedByOther(ProviderEntry.Id id) {
+        return state.stripe.isBooked(StripeFeed.Id.ANY, id.entryId())
+                && all.find(id).filter(ProviderEntry::isBooked).isEmpty();
+    }
+
+    /** Whether the feed reads a tenant's own account, and has met no other tenant there. */
+    public boolean seemsUnshared(StripeFeed.Id feed) {
+        return feed.psp().isOwn()
+                && progress.find(feed).filter(FeedProgress::isShared).isEmpty();
+    }
+
+    /** Notes a time at which the tenant used the account, if its feed searches for the first. Called by events only. */
+    public void found(StripeFeed.Id feed, long nanos) {
+        progress.find(feed).filter(FeedProgress::isSearching).ifPresent(one -> progress.put(one.found(nanos)));
     }
 
     private void count(ProviderEntry entry, int more) {
@@ -138,6 +163,15 @@ public final class ProviderEntries {
             links.put(new Linked(subject, ids));
         }
         return ids.size() <= LINKED_MAX;
+    }
+
+    /** Links a new entry to a subject, whose oldest makes room. Called by events only. */
+    public void linkNewest(BalanceEntry.Id subject, ProviderEntry.Id entry) {
+        links.put(new Linked(
+                subject,
+                Stream.concat(Stream.of(entry.entryId()), linkedIds(subject).stream())
+                        .limit(LINKED_MAX)
+                        .toList()));
     }
 
     private List<String> linkedIds(BalanceEntry.Id subject) {

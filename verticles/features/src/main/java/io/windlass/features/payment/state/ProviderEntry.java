@@ -127,6 +127,14 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
         return new StripeFeed.Id(id.tenant, psp);
     }
 
+    public boolean isOfHolder() {
+        return listed.owner() == ListedEntry.Owner.HOLDER;
+    }
+
+    public boolean isBooked() {
+        return booking != Booking.NONE;
+    }
+
     public boolean isOpen() {
         return match.status == Status.OPEN;
     }

@@ -24,10 +24,10 @@ public final class Serials {
     private static final int LOST_NANOS = 4;
     private static final int RESTORED_NANOS = 5;
 
-    /** The time for which shops repeat lost payments, and the age assumed for a backup without a known time. */
-    private static final long WEEK_NANOS = 7 * 86_400_000_000_000L;
-
     private final Records<Integer, Timed> rows;
+
+    /** The times between which restores may have lost events. */
+    public record Gap(long sinceNanos, long untilNanos) {}
 
     /** A turning point, at the event {@code since} unless its key names another unit. */
     record Timed(int key, long since) {}
@@ -61,16 +61,14 @@ public final class Serials {
         rows.put(new Timed(ALIVE_NANOS, moment.timeNanos()));
     }
 
-    /** The time from which a recent restore may have lost payments. */
-    public Optional<Long> lostSince(long nowNanos) {
-        return since(RESTORED_NANOS)
-                .filter(nanos -> nowNanos - nanos < WEEK_NANOS)
-                .flatMap(any -> since(LOST_NANOS));
+    /** Empty before the first restore. */
+    public Optional<Gap> gap() {
+        return since(RESTORED_NANOS).map(until -> new Gap(since(LOST_NANOS).orElseThrow(), until));
     }
 
     private void noteRestore(int incarnation, Moment moment) {
         long now = moment.timeNanos();
-        long lost = lostSince(now).or(() -> since(ALIVE_NANOS)).orElse(now - WEEK_NANOS);
+        long lost = since(LOST_NANOS).or(() -> since(ALIVE_NANOS)).orElse(0L);
         rows.put(new Timed(0, since(0).orElse(moment.sequence())));
         rows.put(new Timed(INCARNATION, incarnation));
         rows.put(new Timed(LOST_NANOS, lost));
@@ -130,6 +128,7 @@ public final class Serials {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.serials.rows.put(new Timed(REVISED, moment.sequence()));
+            state.serials.noteAlive(moment);
         }
     }
 }

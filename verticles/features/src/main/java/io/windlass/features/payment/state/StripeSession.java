@@ -59,6 +59,13 @@ public record StripeSession(
                 : next;
     }
 
+    /** Whether the session is not read before its page expires, unless it gets a charge. */
+    public boolean awaitsWebhook(Payment payment) {
+        return payment.isOpen()
+                && !retry.isOver()
+                && retry.nextNanos() == payment.checkout().expiresAtNanos();
+    }
+
     /** Whether Stripe is still asked after the end of {@link #PLAN}. */
     public boolean isOverdue() {
         return !retry.isOver() && retry.nextNanos() - retry.firstNanos() > PLAN.totalNanos();

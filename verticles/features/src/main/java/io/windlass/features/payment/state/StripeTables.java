@@ -23,6 +23,9 @@ public final class StripeTables {
     /** Charges in quick succession share one round of the feed. */
     private static final long AFTER_CHARGE_NANOS = 5_000_000_000L;
 
+    /** Stripe keeps a checkout page open for a day at most. */
+    private static final long PAGE_NANOS = 86_400_000_000_000L;
+
     public final Records<Integer, StripeAccount> accounts;
     public final Records<StripeFeed.Id, StripeFeed> feeds;
     public final SortedRecords<StripeFeed> feedsByTime;
@@ -110,13 +113,25 @@ public final class StripeTables {
         StripeFeed.Id id = new StripeFeed.Id(payment.id().tenant(), psp);
         index(state.sessions.find(payment.id()).orElseThrow(), moment);
         begin(id, payment.createdAtNanos());
+        state.entries.found(id, payment.createdAtNanos());
         feeds.put(feeds.find(id).orElseThrow().rewound(payment.createdAtNanos()).woken(0, moment));
     }
 
     void begin(StripeFeed.Id id, long nanos) {
         if (!feeds.contains(id)) {
-            feeds.put(StripeFeed.begin(id, state.serials.lostSince(nanos).orElse(nanos)));
+            feeds.put(StripeFeed.begin(id, nanos));
+            search(id, nanos);
         }
+    }
+
+    /**
+     * Has a feed that begins at {@code nanos} search for earlier entries of its tenant, if a restore may have lost them.
+     */
+    public void search(StripeFeed.Id id, long nanos) {
+        state.serials.gap().ifPresent(gap -> {
+            feeds.put(feeds.find(id).orElseThrow().rewound(gap.sinceNanos()));
+            state.entries.progress.put(FeedProgress.first(id, nanos, gap.untilNanos() + PAGE_NANOS));
+        });
     }
 
     /** Has the entries of a new charge read, again if they came before it was known or booked. */

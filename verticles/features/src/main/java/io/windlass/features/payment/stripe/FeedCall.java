@@ -21,10 +21,13 @@ import java.util.function.Function;
 record FeedCall(
         StripeFeed feed, Optional<FeedProgress> progress, FeedProgress.Reader reader, PaymentSettings.Stripe settings) {
     private static final int NOT_FOUND = 404;
+    private static final long SECOND = 1_000_000_000L;
 
     /** Whether the books have all that happened at the account before the last restore or change of key. */
     boolean isCaughtUp() {
-        return progress.map(one -> one.reader().equals(reader) && feed.readSequence() >= one.catchUpSequence())
+        return progress.map(one -> !one.isSearching()
+                        && one.reader().equals(reader)
+                        && feed.readSequence() >= one.catchUpSequence())
                 .orElse(reader.incarnation() == 0);
     }
 
@@ -100,11 +103,14 @@ record FeedCall(
                 settings.pollSeconds());
     }
 
-    private static String path(StripeFeed.Round asked) {
+    private String path(StripeFeed.Round asked) {
         return "/v1/balance_transactions?limit="
                 + Math.max(1, asked.size())
                 + "&created%5Bgte%5D="
                 + Math.max(0, asked.sinceSeconds())
+                + progress.filter(FeedProgress::isSearching)
+                        .map(one -> "&created%5Blte%5D=" + one.searchUntilNanos() / SECOND)
+                        .orElse("")
                 + (asked.size() == 0 ? "" : "&expand%5B%5D=data.source")
                 + (asked.after().isEmpty() ? "" : "&starting_after=" + StripeApi.encoded(asked.after()));
     }

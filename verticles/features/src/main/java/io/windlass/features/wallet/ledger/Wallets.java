@@ -132,6 +132,17 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         return Hashes.ofTenantText(tenant, accountId);
     }
 
+    /** The reason why an account takes no money of a currency, for another feature of its partition. */
+    public static Optional<WalletRejection> refusalToTake(TableSource source, Id128 name, int currency) {
+        AccountView view = AccountView.unset();
+        return source.foreignRows(NAMES)
+                .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, NOBODY))
+                .flatMap(handle ->
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row())
+                                ? Transfer.refusalToTake(view, 0, currency)
+                                : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
+    }
+
     public Optional<WalletAccount> find(Id128 name) {
         long handle = handleOf(name);
         return handle == NOBODY ? Optional.empty() : Optional.of(account(handle));

@@ -15,6 +15,11 @@ import java.util.function.Consumer;
 /** Tables that fail the test if a read-only operation writes to them. */
 record ReadOnly(TableSource source) implements TableSource {
     @Override
+    public <R> Optional<Rows<R>> foreignRows(RowType<R> type) {
+        return source.foreignRows(type).map(any -> rows(type));
+    }
+
+    @Override
     public <R> Rows<R> rows(RowType<R> type) {
         return new ReadOnlyRows<>(source.rows(type));
     }

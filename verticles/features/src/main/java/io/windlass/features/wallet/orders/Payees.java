@@ -1,0 +1,15 @@
+package io.windlass.features.wallet.orders;
+
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.table.TableSource;
+import java.util.Optional;
+
+/** The accounts of a partition, for a feature that refuses a request before it orders a transfer. */
+public record Payees(TableSource source) {
+    /** The reason why an account takes no money of a currency now. */
+    public Optional<Rejection> refusal(int tenant, String accountId, int currency) {
+        return Wallets.refusalToTake(source, Wallets.name(tenant, accountId), currency)
+                .map(Rejection.class::cast);
+    }
+}
