@@ -32,6 +32,7 @@ public final class SegmentScan implements Closeable {
     private long offset;
     private long next;
     private boolean isOver;
+    private boolean keepsRest;
 
     /** A scan that only checks. */
     public SegmentScan(ReadableDisk disk, LogSettings log, SealedSegment segment) {
@@ -57,6 +58,11 @@ public final class SegmentScan implements Closeable {
     /** Gives an archived copy a sparse index of its events. Called before the first step. */
     public void indexFrom(long firstSequence) {
         gate = Optional.of(new FrameGate(firstSequence));
+    }
+
+    /** Copies what follows the last entry as it is, for a segment that is not sealed. Called before the first step. */
+    public void keepRest() {
+        keepsRest = true;
     }
 
     /** The number of the segment's bytes that are checked. */
@@ -87,6 +93,9 @@ public final class SegmentScan implements Closeable {
             skip();
         } else if (next <= segment.last()) {
             checkFrames();
+        } else if (keepsRest) {
+            isOver = block.limit() == 0;
+            pass(block);
         } else {
             require(Zeros.isZero(block), "the space after the last entry is not empty");
             offset += block.limit();
@@ -139,8 +148,11 @@ public final class SegmentScan implements Closeable {
             if (frame.isEmpty() || frame.get().index() != next) {
                 break;
             }
-            if (gate.isPresent() && gate.get().admits(frame.get())) {
-                marks.add(frame.get().firstSequence(), offset + used);
+            if (gate.isPresent()) {
+                long sequence = gate.get().nextSequence();
+                if (gate.get().admits(frame.get())) {
+                    marks.add(sequence, offset + used);
+                }
             }
             used += frame.get().length();
             next++;

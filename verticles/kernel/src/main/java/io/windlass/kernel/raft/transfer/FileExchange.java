@@ -60,11 +60,15 @@ public final class FileExchange implements Closeable {
      */
     public void repairAlone(long segment, long commitIndex, Throwable damage, Consumer<Throwable> onEnd) {
         world.link().open((node, bytes) -> loop.execute(() -> received(new Source(bytes), commitIndex)));
-        repair(segment, commitIndex, isRepaired -> {
-            close();
-            world.link().close();
-            onEnd.accept(isRepaired ? new FilesReplacedException("it has repaired its log") : damage);
-        });
+        repair(
+                segment,
+                commitIndex,
+                /* isStopped= */ true,
+                isRepaired -> {
+                    close();
+                    world.link().close();
+                    onEnd.accept(isRepaired ? new FilesReplacedException("it has repaired its log") : damage);
+                });
     }
 
     private void received(Source source, long commitIndex) {
@@ -81,12 +85,16 @@ public final class FileExchange implements Closeable {
 
     /** Repairs a segment, and tells on the partition's loop whether that was done. */
     public void repair(long segment, long commitIndex, Consumer<Boolean> onDone) {
+        repair(segment, commitIndex, /* isStopped= */ false, onDone);
+    }
+
+    private void repair(long segment, long commitIndex, boolean isStopped, Consumer<Boolean> onDone) {
         loop.execute(() -> {
             waiting.computeIfAbsent(segment, any -> new ArrayList<>()).add(onDone);
             if (!repairs.containsKey(segment)) {
                 LogRepair repair = new LogRepair(settings, fetcher, loop, isDone -> repaired(segment, isDone));
                 repairs.put(segment, repair);
-                repair.begin(world.disk(), segment, commitIndex);
+                repair.begin(world.disk(), segment, commitIndex, isStopped);
             }
         });
     }

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one sealed segment or kept file anew, with data of other members. They may cut their logs differently, so the
+ * Writes one segment or kept file anew, with data of other members. They may cut their logs differently, so the
  * frames of a segment are fetched by index, and a kept file is a {@link KeptRefill} from the files of a {@link
  * StateOffer}.
  *
@@ -47,6 +47,7 @@ final class LogRepair {
     private Optional<String> damage = Optional.empty();
     private SealedSegment segment;
     private SegmentScan scan;
+    private boolean isSealed;
     private int misses;
     private int missesMax;
 
@@ -64,9 +65,9 @@ final class LogRepair {
 
     /**
      * Begins with the file named {@code first}: a segment that is sealed as of {@code commitIndex},
-     * or a kept file.
+     * a kept file, or the newest segment of a member that {@code isStopped}.
      */
-    void begin(Disk disk, long first, long commitIndex) {
+    void begin(Disk disk, long first, long commitIndex, boolean isStopped) {
         attempt(() -> {
             Optional<KeptFiles.Entry> kept = log.plainSegments(disk).contains(first)
                     ? Optional.empty()
@@ -76,11 +77,21 @@ final class LogRepair {
                 new Refill(disk, kept.get()).begin();
                 return;
             }
-            segment = SealedSegment.list(disk, log, commitIndex).stream()
+            Optional<SealedSegment> sealed = SealedSegment.list(disk, log, commitIndex).stream()
                     .filter(one -> one.first() == first)
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(log.path(first) + " is missing or not sealed"));
+                    .findFirst();
+            isSealed = sealed.isPresent();
+            if (!isSealed
+                    && !(isStopped
+                            && first <= commitIndex
+                            && log.plainSegments(disk).contains(first))) {
+                throw new IOException(log.path(first) + " is missing or not sealed");
+            }
+            segment = sealed.orElse(new SealedSegment(first, commitIndex, false));
             scan = open.add(SegmentScan.copying(disk, log, segment, segment));
+            if (!isSealed) {
+                scan.keepRest();
+            }
             goOn();
         });
     }
@@ -94,6 +105,9 @@ final class LogRepair {
     }
 
     private void step() throws IOException {
+        if (!isSealed && damage.isEmpty() && scan.nextIndex() > segment.last()) {
+            throw new IOException("the damage lies behind the entries that are known as committed");
+        }
         try {
             if (scan.step()) {
                 goOn();
@@ -113,14 +127,24 @@ final class LogRepair {
         damage = damage.or(() -> Optional.of(found.damage()));
         if (scan.skip()) {
             goOn();
+        } else if (scan.nextIndex() > lastFetched()) {
+            throw found;
         } else {
             missesMax = misses + ROUNDS * others.size();
             fetchFrames();
         }
     }
 
+    /**
+     * The newest segment must have its last committed entry itself. Damage that reaches so far may have taken later
+     * entries too, on which a leader counts.
+     */
+    private long lastFetched() {
+        return isSealed ? segment.last() : segment.last() - 1;
+    }
+
     private void fetchFrames() {
-        fetch(Donor.framesRequest(scan.nextIndex(), segment.last()), this::fetchFrames, frames -> {
+        fetch(Donor.framesRequest(scan.nextIndex(), lastFetched()), this::fetchFrames, frames -> {
             boolean isTaken;
             try {
                 isTaken = scan.patch(frames);
