@@ -98,6 +98,13 @@ groups:
           summary: "A file of partition {{ $labels.partition }} on {{ $labels.instance }} is damaged"
           description: "No other node could repair it. windlass replay --verify names the file: restore it from a backup."
 
+      - alert: WindlassLogCut
+        expr: windlass_log_cuts_total > 0 or windlass_journal_cuts_total > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has dropped an unreadable last write at its start"
+          description: "It was interrupted or is damaged. On a single node, compare the last requests with their clients. A restart ends this alert."
+
       - alert: WindlassWebhookBehind
         expr: max(windlass_webhook_lag_seconds) > 900
         labels: {severity: ticket}

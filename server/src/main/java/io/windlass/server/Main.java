@@ -81,11 +81,14 @@ public final class Main {
             LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
         }
         List<Integer> stored = GroupCounts.partitions(disk);
+        List<String> torn = JournalReplay.torn(disk);
+        torn.forEach(journal -> LOG.warn("{} is cut: its last write was interrupted, or is damaged", journal));
         JournalReplay.salvage(disk, journal -> ReplicaThreads.logs(journal, stored));
         if (config.peers().listenHost().isPresent()) {
             OwnName.await(config.peers().listenHost().get());
         }
         Node node = new Node(config, disk, Features::with, lastLine -> end(FAILED, lastLine));
+        node.journalsCut(torn.size());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> exit(node), "stop"));
         if (!Hangup.handle(() -> reload(node, reader))) {
             LOG.info("SIGHUP is ignored, as under nohup: new http.keys need a restart");

@@ -25,6 +25,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damages nodes that need keys, and carries out the advice of their messages and of the manual. */
 class DamageRemediesIT {
@@ -103,6 +105,58 @@ class DamageRemediesIT {
         try (RunningServer server =
                 Launch.on(data).with("log.segment.bytes=1048576").startReady()) {
             server.awaitError(SEGMENT + " is cut at offset");
+            assertTrue(server.client().get("/metrics").body().contains("windlass_log_cuts_total{partition=\"1\"} 1"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "2, true"})
+    void aDamagedLastWriteThatWasAcknowledgedIsNotCut(int partitions, boolean isKilled) throws IOException {
+        Path data = directory.resolve("data");
+        Launch launch = Launch.on(data)
+                .with("log.segment.bytes=1048576")
+                .with("groups.money.partitions=" + partitions)
+                .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=2");
+        String path = "/v1/accounts/the-last";
+        String segment;
+        try (RunningServer server = launch.startReady()) {
+            server.client().put(path, Bodies.account("customer")).expect(201);
+            segment = "partitions/"
+                    + server.client().get(path + "/balance").at("/position").charAt(0) + "/00000000000000000001.log";
+            if (isKilled) {
+                server.kill();
+            } else {
+                server.terminate();
+            }
+        }
+        flip(data.resolve(segment), "the-last");
+        if (partitions > 1) {
+            flip(data.resolve("journal/money-0"), "the-last");
+        }
+        try (RunningServer server = launch.startReady()) {
+            assertTrue(server.client().get(path).expect(503).body().contains("damaged log"));
+            assertTrue(server.client().get("/metrics").body().contains("journal_cuts_total " + (partitions - 1)));
+        }
+    }
+
+    @Test
+    void twoReplicasThatCannotStartRepairTheirLogsFromTheThird() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, KEYS, "peers.replicas=3")) {
+            String key = fill(nodes.client(3));
+            awaitWhole(nodes, key);
+            List.of(1, 2, 3).forEach(nodes::stop);
+            flip(nodes.data(1).resolve(SEGMENT), FIRST);
+            flip(nodes.data(2).resolve(SEGMENT), FIRST);
+            for (int node = 1; node <= 3; node++) {
+                nodes.start(node);
+            }
+            awaitWhole(nodes, key);
+            MainFlow.WALLET.run(owner(nodes.client(1)), "later");
+            for (int node = 1; node <= 2; node++) {
+                owner(nodes.client(node)).get("/v1/accounts/filler-79").expect(200);
+                VerbRun.of("replay", "--data", nodes.data(node).toString(), "--verify")
+                        .done();
+            }
         }
     }
 
@@ -113,7 +167,7 @@ class DamageRemediesIT {
             String key = fill(nodes.client(3));
             awaitWhole(nodes, key);
             nodes.stop(3);
-            flip(nodes.data(3).resolve(SEGMENT), FIRST);
+            flip(nodes.data(3).resolve(SEGMENT), "filler-79");
             flip(nodes.data(3).resolve("placement/current"), "3");
             nodes.start(3);
             awaitWhole(nodes, key);

@@ -43,6 +43,7 @@ public final class PartitionMeters {
     private final Counter freedBytes;
     private final Counter errors;
     private final Counter failures;
+    private final Counter cuts;
 
     /** Registers the meters, with one event counter per event type of {@code features}. */
     public PartitionMeters(MeterRegistry registry, int partition, List<Feature<?>> features) {
@@ -79,6 +80,7 @@ public final class PartitionMeters {
         this.freedBytes = counter("windlass_log_freed_bytes", "Bytes of old segments that were removed");
         this.errors =
                 counter("windlass_partition_errors", "Requests that failed with an internal error in a partition");
+        this.cuts = counter("windlass_log_cuts", "Unreadable last writes that a start has dropped");
         this.failures = counter("windlass_partition_failures", "Failures after which the partition was restarted");
     }
 
@@ -194,6 +196,10 @@ public final class PartitionMeters {
     }
 
     /** The partition has stopped and will be started again. */
+    void logCut() {
+        cuts.increment();
+    }
+
     void failed() {
         failures.increment();
     }

@@ -282,6 +282,11 @@ public final class PartitionWatch extends FileNews {
     }
 
     @Override
+    public void logCut() {
+        meters.logCut();
+    }
+
+    @Override
     public void synced(long written, long nanos) {
         meters.synced(written, nanos);
     }

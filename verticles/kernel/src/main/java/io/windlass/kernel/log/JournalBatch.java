@@ -64,6 +64,12 @@ public record JournalBatch(int at, ByteBuffer body) {
         return batches;
     }
 
+    /** Whether an unreadable batch of the same epoch follows this one in {@code content}. */
+    boolean isFollowedByTorn(ByteBuffer content) {
+        return end() + HEADER_BYTES <= content.limit()
+                && content.getLong(end() + EPOCH_AT) == content.getLong(EPOCH_AT);
+    }
+
     /** The offset of the next batch. */
     public int end() {
         return at + HEADER_BYTES + body.remaining();

@@ -99,6 +99,27 @@ public final class JournalReplay {
         }
     }
 
+    /** The journals whose last batch is unreadable, so that a replay drops it. */
+    public static List<String> torn(ReadableDisk disk) throws IOException {
+        List<String> torn = new ArrayList<>();
+        for (String name : disk.list(DIRECTORY)) {
+            ByteBuffer content = content(disk, DIRECTORY + "/" + name);
+            List<JournalBatch> batches = JournalBatch.readAll(content);
+            if (!batches.isEmpty() && batches.get(batches.size() - 1).isFollowedByTorn(content)) {
+                torn.add(DIRECTORY + "/" + name);
+            }
+        }
+        return torn;
+    }
+
+    private static ByteBuffer content(ReadableDisk disk, String journal) throws IOException {
+        try (DiskReader reader = disk.reader(journal)) {
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(reader.bytes()));
+            reader.read(0, content);
+            return content.flip();
+        }
+    }
+
     /** Checks a journal, unless it is gone. */
     public static FileCheck check(ReadableDisk disk, String journal) throws IOException {
         if (journals(disk).contains(journal)) {
@@ -168,12 +189,7 @@ public final class JournalReplay {
     /** Only the last batch can be torn, since each is synced before the next is written. */
     private static List<JournalBatch> batches(ReadableDisk disk, String journal) throws IOException {
         requireFile(disk, journal);
-        List<JournalBatch> batches;
-        try (DiskReader reader = disk.reader(journal)) {
-            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(reader.bytes()));
-            reader.read(0, content);
-            batches = JournalBatch.readAll(content.flip());
-        }
+        List<JournalBatch> batches = JournalBatch.readAll(content(disk, journal));
         if (batches.isEmpty() && siblings(disk, marker(journal)).contains(marker(journal))) {
             throw new DamagedLogException(journal, 0, "the header is unreadable");
         }

@@ -33,6 +33,7 @@ public final class LogRecovery implements Closeable {
     private long nextIndex;
     private int lastTerm;
     private long bytesRead;
+    private boolean hasCut;
 
     /** Receives the frames of a log, in order of index. */
     public interface Sink {
@@ -67,6 +68,13 @@ public final class LogRecovery implements Closeable {
         return used > 0 || openNext();
     }
 
+    void readAll(Sink sink) throws IOException {
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = step(sink);
+        }
+    }
+
     /** Bytes of frames read so far. */
     public long bytesRead() {
         return bytesRead;
@@ -75,6 +83,11 @@ public final class LogRecovery implements Closeable {
     /** The newest commit index known, which grows with every frame read. */
     public long commitIndex() {
         return evidence.commitIndex();
+    }
+
+    /** Whether {@link #end} has cut a tail. */
+    public boolean hasCut() {
+        return hasCut;
     }
 
     /** Finds the end of the log and cuts a torn tail. */
@@ -88,6 +101,7 @@ public final class LogRecovery implements Closeable {
         long window = (long) settings.unsyncedBytesMax() + settings.frameBytesMax();
         if (Zeros.write(last, offset, Math.min(file.bytes(), offset + window))) {
             last.sync();
+            hasCut = true;
             LOG.warn(
                     "{} is cut at offset {}: its last write was interrupted, or is damaged",
                     settings.path(segment),

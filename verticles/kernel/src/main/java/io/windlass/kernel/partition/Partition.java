@@ -289,6 +289,11 @@ public final class Partition implements Consensus.Listener {
     }
 
     @Override
+    public void logCut() {
+        observer.logCut();
+    }
+
+    @Override
     public void synced(long bytes, long nanos) {
         observer.synced(bytes, nanos);
     }

@@ -167,6 +167,9 @@ public interface Consensus {
         /** Reports the use of the disk's reserve, which is assumed to be none initially. */
         default void pressure(DiskPressure pressure) {}
 
+        /** Recovery has dropped an unreadable last write. Nothing shows that it was committed, but it may have been. */
+        default void logCut() {}
+
         /** One sync made {@code bytes} bytes durable and took {@code nanos}. For meters only. */
         default void synced(long bytes, long nanos) {}
 

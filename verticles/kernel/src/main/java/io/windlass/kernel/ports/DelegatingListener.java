@@ -62,6 +62,11 @@ public class DelegatingListener implements Consensus.Listener {
     }
 
     @Override
+    public void logCut() {
+        listener.logCut();
+    }
+
+    @Override
     public void synced(long bytes, long nanos) {
         listener.synced(bytes, nanos);
     }

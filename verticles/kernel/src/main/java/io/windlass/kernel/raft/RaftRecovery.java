@@ -7,6 +7,7 @@ import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogRecovery;
 import io.windlass.kernel.log.LogStart;
 import io.windlass.kernel.log.SegmentedLog;
+import io.windlass.kernel.ports.Consensus.Listener;
 import io.windlass.kernel.ports.Consensus.Proposal;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.FrameLocation;
@@ -88,6 +89,9 @@ final class RaftRecovery implements Closeable {
     /** Opens the log for writing, once {@link #step} has returned false. */
     SegmentedLog finish() throws IOException {
         LogEnd end = log.end();
+        if (log.hasCut()) {
+            notices.add(Listener::logCut);
+        }
         close();
         SegmentedLog opened = files.add(new SegmentedLog(
                 library.world().disk(),

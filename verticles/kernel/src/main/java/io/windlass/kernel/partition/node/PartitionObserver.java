@@ -94,6 +94,9 @@ public interface PartitionObserver {
     /** One sync made {@code bytes} bytes durable and took {@code nanos}. */
     default void synced(long bytes, long nanos) {}
 
+    /** Recovery has dropped an unreadable last write. */
+    default void logCut() {}
+
     /**
      * One request failed with an exception. It has been answered and others are unaffected, but
      * this is a bug to log and count.
