@@ -189,7 +189,7 @@ final class Node {
         NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
                 .compose(done -> access.start())
-                .compose(done -> data.begin())
+                .compose(done -> data.begin(config.segmentBytes()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))

@@ -13,6 +13,7 @@ import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ClaimMessageIds;
+import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -46,6 +47,7 @@ final class ContractScripts {
             var called = new CalledFeature<>(queue);
             ScriptedRun run = new ScriptedRun(called);
             failABinaryMessage(run);
+            called.live().submit(new SkipOffsets(1, new Topic.Id(0, "t")));
             called.live().submit(new BeginIncarnation(1));
             return run;
         }

@@ -31,7 +31,7 @@ public final class PartitionFiles {
     }
 
     /** The log settings of a partition with segments of {@code segmentBytes}. */
-    static LogSettings log(int partition, int segmentBytes) {
+    public static LogSettings log(int partition, int segmentBytes) {
         int frame = frameBytesMax(segmentBytes);
         return new LogSettings("partitions/" + partition, partition, segmentBytes, frame, frame * UNSYNCED_FRAMES);
     }

@@ -76,9 +76,14 @@ public final class DataGuard {
     }
 
     /** Call before starting the partitions and the peer connections. */
-    public Future<Void> begin() {
+    public Future<Void> begin(int segmentBytes) {
         return vertx.executeBlocking(() -> {
-                    Restore.begin(disk, entropy, node);
+                    Restore.begin(
+                            disk,
+                            entropy,
+                            node,
+                            segmentBytes,
+                            TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
                     isRestoring = Restore.isUnderWay(disk);
                     StoredName stored = StoredName.of(disk);
                     stored.check(node, peers.isPresent());

@@ -1,6 +1,7 @@
 package io.windlass.server.partitions;
 
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.RestoreGap;
 import io.windlass.kernel.placement.PlacementFile;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.Entropy;
@@ -31,18 +32,20 @@ public final class Restore {
     private Restore() {}
 
     /**
-     * Gives the replicas in a fresh copy new replication groups; does nothing in other directories.
+     * Gives the replicas in a fresh copy new replication groups and a {@link RestoreGap}; does nothing in other directories.
      * Call before the replicas start; safe to repeat after a crash.
      *
      * @param node this node's name
      */
-    public static void begin(Disk disk, Entropy entropy, String node) throws IOException {
+    public static void begin(Disk disk, Entropy entropy, String node, int segmentBytes, long nowNanos)
+            throws IOException {
         if (!disk.list("").contains(MANIFEST) || isUnderWay(disk)) {
             return;
         }
         if (ReplicaGroup.isNewCopy(disk, directory(1))) {
             for (int partition : GroupCounts.partitions(disk)) {
                 ReplicaGroup.foundAgain(disk, entropy, directory(partition), node);
+                RestoreGap.append(disk, PartitionFiles.log(partition, segmentBytes), nowNanos);
             }
             String reason = "A new cluster begins with this copy of a backup.\n";
             disk.replace(UNDER_WAY, reason.getBytes(StandardCharsets.UTF_8));

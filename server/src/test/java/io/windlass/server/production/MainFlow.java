@@ -197,7 +197,7 @@ public enum MainFlow {
         public void verify(Client http, String id) {
             read(http, "/v1/topics/" + id + "/partitions/0/messages?offset=0")
                     .has("/messages/0/value", "paid")
-                    .has("/end_offset", "1");
+                    .has("/messages/1/value", "");
             read(http, "/v1/groups/" + id).has("/partitions/0/committed", "1");
         }
     },

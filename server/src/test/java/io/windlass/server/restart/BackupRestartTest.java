@@ -83,16 +83,16 @@ class BackupRestartTest {
         copied.replace("groups", "money=1\n".getBytes(StandardCharsets.US_ASCII));
         copied.replace(Restore.MANIFEST, new byte[1]);
         Random random = new Random(2);
-        Restore.begin(copied, random::nextLong, "n2");
+        Restore.begin(copied, random::nextLong, "n2", 1 << 20, 0);
         String cluster = Restore.cluster(copied);
         assertTrue(Restore.isUnderWay(copied));
         // when it is started again before others have joined it
-        Restore.begin(copied, random::nextLong, "n2");
+        Restore.begin(copied, random::nextLong, "n2", 1 << 20, 0);
         assertEquals(cluster, Restore.cluster(copied));
         // and again when they have: the manifest is still there
         assertFalse(new Machine(copied, OFTEN).boot().hasFailed());
         Restore.done(copied);
-        Restore.begin(copied, random::nextLong, "n2");
+        Restore.begin(copied, random::nextLong, "n2", 1 << 20, 0);
         assertFalse(Restore.isUnderWay(copied));
         assertEquals(cluster, Restore.cluster(copied));
     }

@@ -85,17 +85,24 @@ public class BackupIT {
     }
 
     private void restoredTwice(int partitions, Map<Integer, Long> cut) throws IOException {
+        Map<Integer, Long> gapEnds = new TreeMap<>();
         try (RunningServer restored = launch("restored", partitions).startReady()) {
             Client http = restored.client();
             http.get("/v1/audit/trial-balance").expect(200).has("/balanced", "true");
             loads.forEach((partition, load) -> atTheCut(http, partition, cut.get(partition)));
-            writesGoOn(http, "first", cut, 1);
+            loads.forEach((partition, load) -> gapEnds.put(partition, gapEnd(http, partition)));
+            writesGoOn(http, "first", gapEnds);
             restored.kill();
         }
         try (RunningServer again = launch("restored", partitions).startReady()) {
             again.client().get("/v1/audit/trial-balance").has("/balanced", "true");
-            writesGoOn(again.client(), "first", cut, 1);
-            writesGoOn(again.client(), "second", cut, 2);
+            writesGoOn(again.client(), "first", gapEnds);
+            loads.forEach((partition, load) -> {
+                String position = load.payOnce(again.client(), "second");
+                long further = Long.parseLong(position.split(":", 2)[1]) - gapEnds.get(partition);
+                // The first booking beyond the gap may have begun the checkpoints.
+                assertTrue(further == 2 || further == 3, position);
+            });
         }
     }
 
@@ -109,17 +116,18 @@ public class BackupIT {
             http.get("/v1/transfers/" + entry.id() + "?from_account=" + entry.from())
                     .expect(404);
         }
-        assertEquals(partition + ":" + cut, position(http, partition));
+        assertTrue(gapEnd(http, partition) > load.newest(), "a lost position comes again");
     }
 
-    private static String position(Client http, int partition) {
+    private static long gapEnd(Client http, int partition) {
         Got trial = http.get("/v1/audit/trial-balance").expect(200);
-        return trial.at("/partitions/" + (partition - 1) + "/position");
+        return Long.parseLong(
+                trial.at("/partitions/" + (partition - 1) + "/position").split(":", 2)[1]);
     }
 
-    private void writesGoOn(Client http, String id, Map<Integer, Long> cut, int further) {
-        loads.forEach((partition, load) ->
-                assertEquals(partition + ":" + (cut.get(partition) + further), load.payOnce(http, id)));
+    private void writesGoOn(Client http, String id, Map<Integer, Long> ends) {
+        loads.forEach(
+                (partition, load) -> assertEquals(partition + ":" + (ends.get(partition) + 1), load.payOnce(http, id)));
     }
 
     /** One group of accounts for each partition, the first that is found. */

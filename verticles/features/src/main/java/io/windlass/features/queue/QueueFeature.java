@@ -9,6 +9,7 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.RetainedEvents;
+import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -26,6 +27,7 @@ import io.windlass.kernel.spi.queue.RemoteBroker;
 import io.windlass.kernel.spi.queue.Unpacker;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -70,9 +72,15 @@ public final class QueueFeature implements QueueDueWork {
     }
 
     @Override
-    public List<Command<Topics>> genesis(Topics decided) {
+    public List<Command<Topics>> genesis(Topics committed) {
         int number = incarnation.getAsInt();
-        return number == 0 || number == decided.incarnation() ? List.of() : List.of(new BeginIncarnation(number));
+        if (number == 0 || number == committed.incarnation()) {
+            return List.of();
+        }
+        List<Command<Topics>> commands = new ArrayList<>();
+        committed.topicsHere().forEach(topic -> commands.add(new SkipOffsets(number, topic.id())));
+        commands.add(new BeginIncarnation(number));
+        return commands;
     }
 
     @Override

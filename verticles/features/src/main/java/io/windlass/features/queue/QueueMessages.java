@@ -66,6 +66,7 @@ import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.features.queue.topics.SentIdsForgotten;
+import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.StoredTrimmed;
 import io.windlass.features.queue.topics.TopicConfigured;
@@ -133,7 +134,8 @@ final class QueueMessages {
             CoordinatorCommand.class,
             ParticipantCommand.class,
             OutboxCommand.class,
-            BeginIncarnation.class);
+            BeginIncarnation.class,
+            SkipOffsets.class);
     static final List<MessageType<Event<Topics>>> EVENTS = MessageTypes.of(
             TopicPut.class,
             TopicRemoved.class,
@@ -178,7 +180,8 @@ final class QueueMessages {
             CoordinatorEvent.class,
             ParticipantEvent.class,
             OutboxEvent.class,
-            BeginIncarnation.IncarnationBegun.class);
+            BeginIncarnation.IncarnationBegun.class,
+            SkipOffsets.OffsetsSkipped.class);
 
     private QueueMessages() {}
 }

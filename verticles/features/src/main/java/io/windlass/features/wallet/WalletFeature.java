@@ -235,8 +235,8 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     }
 
     @Override
-    public List<Command<Wallets>> genesis(Wallets decided) {
-        return decided.registry().edition() == 0
+    public List<Command<Wallets>> genesis(Wallets committed) {
+        return committed.registry().edition() == 0
                 ? List.of(new CurrencyCommand.AdoptEdition(Iso4217.NEWEST))
                 : List.of();
     }

@@ -117,8 +117,8 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
         return List.of();
     }
 
-    /** The commands that initialize a partition, given its decided state; often none. */
-    default List<Command<S>> genesis(S decided) {
+    /** The commands that initialize a partition, given its committed state; often none. */
+    default List<Command<S>> genesis(S committed) {
         return List.of();
     }
 

@@ -2,7 +2,7 @@ package io.windlass.kernel.log;
 
 /**
  * Lets the valid frames of a log through, the same ones on every replica: events decided in the
- * term that committed them, continuing the sequence. All other frames are void.
+ * term that committed them, continuing the sequence, and gaps that lead forward. All other frames are void.
  */
 public final class FrameGate {
     private long nextSequence;
@@ -19,6 +19,10 @@ public final class FrameGate {
 
     /** Whether the next committed frame is valid. If so, advances past its events. */
     public boolean admits(LogFrameHeader frame) {
+        if (frame.kind() == LogFrameHeader.Kind.GAP && frame.firstSequence() > nextSequence) {
+            nextSequence = frame.firstSequence();
+            return true;
+        }
         if (frame.kind() != LogFrameHeader.Kind.EVENTS
                 || frame.decidedTerm() != frame.term()
                 || frame.firstSequence() != nextSequence) {

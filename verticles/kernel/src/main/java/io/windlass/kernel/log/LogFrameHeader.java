@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  *   length   of the whole frame in bytes, a multiple of 8
  *   crc32c   of everything behind it, to the frame's end
  *   f        format, 1
- *   k        kind: 1 events, 2 new term (no payload), 3 members
+ *   k        kind: 1 events, 2 new term (no payload), 3 members, 4 gap (no payload)
  * </pre>
  *
  * @param length the whole frame in bytes
@@ -67,7 +67,9 @@ public record LogFrameHeader(
         /** Nothing: the first entry of a leader's term. */
         NEW_TERM(2),
         /** A change of the group's members. */
-        MEMBERS(3);
+        MEMBERS(3),
+        /** Nothing: the sequences before its first one are skipped, see {@link RestoreGap}. Since format 4. */
+        GAP(4);
 
         private final byte code;
 

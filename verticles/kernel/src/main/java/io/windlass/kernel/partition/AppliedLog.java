@@ -54,7 +54,7 @@ final class AppliedLog {
 
     /** Prepares for the next frame, before it changes any row. */
     void prepare(Proposal events) {
-        Invariant.hold(events.firstSequence() == end.sequence() + 1, "a frame leaves a gap");
+        Invariant.hold(events.count() == 0 || events.firstSequence() == end.sequence() + 1, "a frame leaves a gap");
         upkeep.closeDay(end, newest, lookup, events.timeNanos());
     }
 
@@ -65,9 +65,9 @@ final class AppliedLog {
 
     /** Moves the end behind a frame whose rows are committed. */
     void advance(Proposal events, FrameLocation place) {
+        lookup.committed(end.sequence() + 1, events, place);
         end = new Moment(end.partition(), events.firstSequence() + events.count() - 1, events.timeNanos());
         newest = place;
-        lookup.committed(events, place);
     }
 
     void makeFilesIfDue() {

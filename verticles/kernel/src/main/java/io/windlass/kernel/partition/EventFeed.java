@@ -47,16 +47,15 @@ public final class EventFeed {
     public void behind(long sequence, boolean isBusiness, Consumer<Batch> receiver) {
         Consumer<Batch> safe = callbacks.safe(receiver);
         long next = Math.max(sequence + 1, lookup.oldest());
-        lookup.readOn(
-                next, events -> safe.accept(batch(events, isBusiness)), () -> safe.accept(new Batch(List.of(), next)));
+        lookup.readOn(next, row -> safe.accept(batch(row, isBusiness)), () -> safe.accept(new Batch(List.of(), next)));
     }
 
-    private Batch batch(List<EventReader.Dated> events, boolean isBusiness) {
+    private Batch batch(EventReader.Row row, boolean isBusiness) {
         List<EventSink.Told> all = new ArrayList<>();
-        for (EventReader.Dated found : events) {
+        for (EventReader.Dated found : row.events()) {
             all.addAll(told(found.event(), found.moment(partition), isBusiness));
         }
-        return new Batch(all, events.get(events.size() - 1).sequence());
+        return new Batch(all, row.next() - 1);
     }
 
     private List<EventSink.Told> told(EventCodec.Found<?> found, Moment moment, boolean isBusiness) {

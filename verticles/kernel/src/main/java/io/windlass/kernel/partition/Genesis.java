@@ -29,7 +29,7 @@ final class Genesis {
     }
 
     private <S> void add(Hosted<S> hosted, long now) {
-        for (Command<S> command : hosted.feature().genesis(hosted.decided())) {
+        for (Command<S> command : hosted.feature().genesis(hosted.committed())) {
             commands.add(new WaitingCommand<>(hosted, command, this::answered, now));
         }
     }

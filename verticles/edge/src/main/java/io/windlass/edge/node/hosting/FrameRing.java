@@ -53,6 +53,12 @@ public final class FrameRing implements Service.Tail {
         if (reader.isEmpty()) {
             return;
         }
+        if (frame.count() == 0) {
+            // Streams cross a gap in the log.
+            trim(Long.MAX_VALUE);
+            reader.get().onChange.run();
+            return;
+        }
         MemoryPool memory = reader.get().memory;
         frames.put(frame.firstSequence(), frame);
         memory.acquire(size(frame));

@@ -279,7 +279,7 @@ public final class Topics {
     /**
      * Appends a batch of {@code count} messages. {@code place} must start at the end of the lane.
      */
-    public void append(TopicPartition lane, BatchLocation place, int count) {
+    public void append(TopicPartition lane, BatchLocation place, long count) {
         Optional<IndexPage> last = pages.find(IndexPage.Id.of(lane.id(), lane.lastPage()));
         boolean fits = last.isPresent() && last.get().places().takes(place);
         long number = last.isEmpty() || fits ? lane.lastPage() : lane.lastPage() + 1;
@@ -372,9 +372,14 @@ public final class Topics {
 
     /** All committed topics of a tenant of which this log has a copy. */
     public List<Topic> topicsHere(int tenant) {
-        return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+        return topicsHere().stream()
                 .filter(topic -> topic.id().tenant() == tenant)
                 .toList();
+    }
+
+    /** The same of all tenants. */
+    public List<Topic> topicsHere() {
+        return byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     private TopicPartition withoutOldest(TopicPartition lane) {

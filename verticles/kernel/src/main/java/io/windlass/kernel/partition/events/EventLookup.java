@@ -140,10 +140,12 @@ public final class EventLookup {
                 : Optional.empty();
     }
 
-    /** Indexes a committed frame. */
-    public void committed(Consensus.Proposal frame, FrameLocation place) {
-        recent.add(frame);
-        history.add(frame.firstSequence(), place);
+    /** Indexes a committed frame, which stands for the sequences from {@code first} on. */
+    public void committed(long first, Consensus.Proposal frame, FrameLocation place) {
+        if (frame.count() > 0) {
+            recent.add(frame);
+        }
+        history.add(first, place);
         frozen = Optional.empty();
     }
 
@@ -189,13 +191,12 @@ public final class EventLookup {
      * Reads the events from the committed {@code sequence} to the end of its frame, however long
      * the object store is away or the file is damaged.
      *
-     * @param receiver receives at least one event, on the partition's loop
+     * @param receiver receives the events, of which a gap has none, on the partition's loop
      * @param otherwise called on the partition's loop if the read or the receiver fails
      */
-    public void readOn(long sequence, Consumer<List<EventReader.Dated>> receiver, Runnable otherwise) {
+    public void readOn(long sequence, Consumer<EventReader.Row> receiver, Runnable otherwise) {
         read(
-                index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false)
-                        .events(),
+                index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false),
                 receiver,
                 away -> {
                     if (away.isPresent() && sequence >= oldest()) {
@@ -248,6 +249,10 @@ public final class EventLookup {
                 refusal -> otherwise.accept(Optional.of(refusal)));
         Consumer<Exception> giveUp = problem -> {
             Throwable cause = problem instanceof UncheckedIOException ? problem.getCause() : problem;
+            if (cause instanceof EventReader.GapException) {
+                otherwise.accept(Optional.of(new Malformed(Malformed.UNKNOWN_POSITION, "", cause.getMessage())));
+                return;
+            }
             otherwise.accept(Optional.of(Unavailable.unreadable(cause)));
             onDiskError.accept(cause);
         };

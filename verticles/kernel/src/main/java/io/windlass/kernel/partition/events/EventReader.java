@@ -81,7 +81,16 @@ public final class EventReader {
      *
      * @param next the sequence after the last one that was read or skipped
      */
-    record Row(List<Dated> events, long next) {}
+    public record Row(List<Dated> events, long next) {}
+
+    /** A client has named a position that a restore has skipped. */
+    static final class GapException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        GapException(Position lost) {
+            super("there is no event at " + lost + ": a restore has lost it");
+        }
+    }
 
     /** Creates a reader with exclusive use of {@code log} and {@code codec}. */
     EventReader(LogReader log, EventCodec codec) {
@@ -102,6 +111,7 @@ public final class EventReader {
             return young.get().readOn(sequence, 1, type -> false).events().get(0);
         }
         Known frame = frame(index, sequence);
+        refuseBefore(frame.header.firstSequence(), sequence);
         if (!newest.holds(sequence)) {
             newest = piece(frame, sequence);
         }
@@ -128,7 +138,16 @@ public final class EventReader {
 
     /** The time of the event with a committed sequence. */
     long timeNanos(History index, long sequence) throws IOException {
-        return frame(index, sequence).header.timeNanos();
+        LogFrameHeader header = frame(index, sequence).header;
+        // The end of a gap is the newest position until the next event.
+        refuseBefore(header.firstSequence() - 1, sequence);
+        return header.timeNanos();
+    }
+
+    private void refuseBefore(long first, long sequence) throws GapException {
+        if (sequence < first) {
+            throw new GapException(new Position(log.settings().partition(), sequence));
+        }
     }
 
     /**
@@ -148,7 +167,7 @@ public final class EventReader {
         LogFrameHeader header = frame.header();
         long end = header.firstSequence() + header.count();
         if (frame.payload().length == 0) {
-            // A frame of a kept file that stands for dropped events.
+            // A gap, or a frame of a kept file that stands for dropped events.
             return new Row(List.of(), end);
         }
         Source source = Source.sharing(frame.payload());
@@ -198,11 +217,12 @@ public final class EventReader {
         long low = from;
         long high = to;
         while (low < high) {
-            LogFrameHeader middle = frame(index, low + (high - low + 1) / 2).header;
+            long sequence = low + (high - low + 1) / 2;
+            LogFrameHeader middle = frame(index, sequence).header;
             if (middle.timeNanos() <= timeNanos) {
                 low = Math.min(high, middle.firstSequence() + middle.count() - 1);
             } else {
-                high = middle.firstSequence() - 1;
+                high = Math.min(sequence, middle.firstSequence()) - 1;
             }
         }
         return low;

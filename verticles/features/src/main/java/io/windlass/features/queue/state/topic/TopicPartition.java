@@ -51,7 +51,7 @@ public record TopicPartition(
     }
 
     /** Returns a copy with a batch of {@code count} messages appended. */
-    public TopicPartition appended(long page, int count, BatchLocation place) {
+    public TopicPartition appended(long page, long count, BatchLocation place) {
         TopicPartition more =
                 new TopicPartition(id, firstPage, page, start, end + count, bytes + place.bytes(), keeping, dueAtNanos);
         return isEmpty() ? more.due(place.timeNanos() + keeping.nanos, place.bytes()) : more.due(dueAtNanos, 0);

@@ -1,0 +1,61 @@
+package io.windlass.kernel.log;
+
+import io.windlass.kernel.ports.Disk;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets a restored log go on beyond the numbers that its lost writes had. A backup cannot know these, so the clock
+ * bounds them: it runs faster than a log counts on average, also between two restores of one backup.
+ */
+public final class RestoreGap {
+    private static final long ORIGIN_NANOS =
+            TimeUnit.SECONDS.toNanos(Instant.parse("2026-01-01T00:00:00Z").getEpochSecond());
+
+    private static final int MICROS_PER_SEQUENCE = 5;
+
+    /** Rows keep sequences in 48 bits. The clock reaches this one in 2048. */
+    private static final long SEQUENCE_MAX = 1L << 47;
+
+    private RestoreGap() {}
+
+    /** A number that grows by a million each second, and that JSON keeps exact. */
+    public static long micros(long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMicros(nowNanos - ORIGIN_NANOS);
+    }
+
+    /** Appends a gap to a log that nobody writes, unless it is empty. Its next leader commits it. */
+    public static void append(Disk disk, LogSettings log, long nowNanos) throws IOException {
+        int[] lastTerm = {0};
+        long[] timeNanos = {nowNanos};
+        LogEnd end;
+        try (LogRecovery recovery = LogEnd.recovery(disk, log)) {
+            recovery.readAll((header, payload, place) -> {
+                lastTerm[0] = header.term();
+                timeNanos[0] = Math.max(timeNanos[0], header.timeNanos() + 1);
+            });
+            end = recovery.end();
+        }
+        if (end.index() == 0) {
+            return;
+        }
+        int term = lastTerm[0];
+        long sequence = Math.min(SEQUENCE_MAX, micros(timeNanos[0]) / MICROS_PER_SEQUENCE);
+        try (SegmentedLog appended = new SegmentedLog(disk, log, end)) {
+            appended.append(
+                    new LogFrameHeader(
+                            LogFrameHeader.BYTES,
+                            LogFrameHeader.Kind.GAP,
+                            term,
+                            term,
+                            0,
+                            end.index() + 1,
+                            sequence,
+                            timeNanos[0],
+                            end.commitIndex()),
+                    new byte[0]);
+            appended.flush();
+        }
+    }
+}
