@@ -1,6 +1,5 @@
 package io.windlass.server;
 
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -52,9 +51,6 @@ final class Node {
     private final Vertx vertx;
     private final NodeService service;
     private final PrometheusMeterRegistry registry = ProcessMeters.registry();
-    private final Counter journalCuts = Counter.builder("windlass_journal_cuts")
-            .description("Unreadable last writes of journals that the start has dropped")
-            .register(registry);
     private final List<Feature<?>> features;
     private final Optional<PeerNetwork> peers;
     private final NodeResources machine;
@@ -119,7 +115,7 @@ final class Node {
 
     /** Reports the journals whose last write was dropped before the node was made. */
     void journalsCut(int count) {
-        journalCuts.increment(count);
+        ProcessMeters.journalCuts(registry).increment(count);
     }
 
     private NodeScrub scrub() {

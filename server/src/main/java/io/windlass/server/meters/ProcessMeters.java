@@ -1,5 +1,6 @@
 package io.windlass.server.meters;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -35,7 +36,15 @@ public final class ProcessMeters {
     public static PrometheusMeterRegistry registry() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.config().meterFilter(new PauseBuckets());
+        journalCuts(registry).increment(0);
         return registry;
+    }
+
+    /** Counts what the process does before it makes its node. */
+    public static Counter journalCuts(PrometheusMeterRegistry registry) {
+        return Counter.builder("windlass_journal_cuts")
+                .description("Unreadable last writes of journals that the start has dropped")
+                .register(registry);
     }
 
     /**

@@ -32,7 +32,7 @@ public final class Restore {
     private Restore() {}
 
     /**
-     * Gives the replicas in a fresh copy new replication groups and a {@link RestoreGap}; does nothing in other directories.
+     * Gives the replicas in a fresh copy new replication groups and a {@link RestoreGap}; leaves other directories.
      * Call before the replicas start; safe to repeat after a crash.
      *
      * @param node this node's name

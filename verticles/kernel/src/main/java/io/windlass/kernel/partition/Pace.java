@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.partition.upkeep.Upkeep;
 import io.windlass.kernel.ports.DelegatingListener;
 import io.windlass.kernel.ports.DiskPressure;
@@ -16,14 +17,16 @@ final class Pace extends DelegatingListener {
     private final Partition partition;
     private final Upkeep upkeep;
     private final Fetching fetching;
+    private final PartitionObserver observer;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
 
     /** Wraps {@code partition} as the listener of its consensus. */
-    Pace(Partition partition, Upkeep upkeep, Fetching fetching) {
+    Pace(Partition partition, Upkeep upkeep, Fetching fetching, PartitionObserver observer) {
         super(partition);
         this.partition = partition;
         this.upkeep = upkeep;
         this.fetching = fetching;
+        this.observer = observer;
         upkeep.archivist().whenEnded(this::goOn);
     }
 
@@ -47,5 +50,10 @@ final class Pace extends DelegatingListener {
         while (!waiting.isEmpty() && upkeep.hasRoom(fetching::leaveAll)) {
             waiting.remove().run();
         }
+    }
+
+    @Override
+    public void logCut() {
+        observer.logCut();
     }
 }

@@ -106,7 +106,7 @@ public final class Partition implements Consensus.Listener {
 
     /** Recovers from the newest snapshot and the log after it, and joins the group. */
     public void start() {
-        applied.restore(from -> consensus.start(from, new Pace(this, upkeep, fetching)), this::giveUp);
+        applied.restore(from -> consensus.start(from, new Pace(this, upkeep, fetching, observer)), this::giveUp);
         sweepLater();
     }
 
@@ -286,11 +286,6 @@ public final class Partition implements Consensus.Listener {
         if (!enough) {
             inbox.diskFull();
         }
-    }
-
-    @Override
-    public void logCut() {
-        observer.logCut();
     }
 
     @Override
