@@ -113,6 +113,11 @@ final class Node {
         this.scrub = scrub();
     }
 
+    /** Reports the journals whose last write was dropped before the node was made. */
+    void journalsCut(int count) {
+        ProcessMeters.journalCuts(registry).increment(count);
+    }
+
     private NodeScrub scrub() {
         return new NodeScrub(
                 disk,
@@ -180,7 +185,7 @@ final class Node {
         NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
                 .compose(done -> access.start())
-                .compose(done -> data.begin())
+                .compose(done -> data.begin(config.segmentBytes()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))
