@@ -26,6 +26,9 @@ class PaymentContractTest {
     /** Among all endpoints, a retry seldom names a payment that has every optional member. */
     private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
 
+    /** Among all endpoints, a claim is seldom assigned in a payment that has every optional member. */
+    private static final String ASSIGNMENTS = "/v1/(payments(/[^/]+/assign)?|sellers/[^/]+)|/sandbox/.*/pay";
+
     /** These need an answer of Stripe or an id of the provider; the tests of both have them. */
     private static final String MET_ELSEWHERE =
             ".*(last_result|retry_at|webhook_url|evidence_due_at|entries/assign DONE|dispute_id. DONE)";
@@ -63,6 +66,9 @@ class PaymentContractTest {
         }
         for (long seed = 1; seed <= 10 && missing.toString().matches(".*(s|payout_id.) DONE.*"); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, REPEATS, seed, 2_000));
+        }
+        for (long seed = 1; seed <= 40 && missing.toString().contains("/assign"); seed++) {
+            missing.removeAll(FeatureContract.answersMet(feature, ASSIGNMENTS, seed, 2_000));
         }
         for (long seed = 1; seed <= 40 && !missing.isEmpty(); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, SALES, seed, 2_000));
