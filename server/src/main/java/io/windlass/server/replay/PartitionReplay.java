@@ -26,7 +26,6 @@ final class PartitionReplay implements Callable<PartitionReplay> {
     private final SortedMap<Long, Long> digests;
     private final ReplayOptions options;
     private final LongConsumer onRead;
-    private long events;
     private int compared;
     private int wrong;
     private double seconds;
@@ -47,13 +46,11 @@ final class PartitionReplay implements Callable<PartitionReplay> {
     public PartitionReplay call() throws IOException {
         long begun = System.nanoTime();
         long processorBegun = processorNanos();
-        long first = replay.newest().sequence();
         long readerNanos;
         try (ReadAhead blocks = new ReadAhead(replay.frames())) {
             apply(blocks);
             readerNanos = blocks.processorNanos();
         }
-        events = replay.newest().sequence() - first;
         seconds = (System.nanoTime() - begun) / NANOS_PER_SECOND;
         processorSeconds = (processorNanos() - processorBegun + readerNanos) / NANOS_PER_SECOND;
         return this;
@@ -111,10 +108,10 @@ final class PartitionReplay implements Callable<PartitionReplay> {
                 .put("partition", replay.newest().partition())
                 .put("position", replay.newest().position().toString())
                 .put("digest", HexFormat.of().toHexDigits(replay.digest()))
-                .put("events", events)
+                .put("events", replay.events())
                 .put("seconds", toMillisecond(seconds))
                 .put("cpu_seconds", toMillisecond(processorSeconds))
-                .put("events_per_s", Math.round(events / seconds))
+                .put("events_per_s", Math.round(replay.events() / seconds))
                 .put("snapshots", compared)
                 .put("snapshots_different", wrong);
         Redecision redecision = replay.redecision();

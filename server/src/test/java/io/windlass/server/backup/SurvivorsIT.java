@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -59,6 +60,8 @@ class SurvivorsIT {
                         .has("/posted", "0.00");
                 lost = newest;
             }
+            String replayed = VerbRun.of("replay", "--data", at(name)).done().output();
+            assertTrue(Pattern.compile(" events=[0-9]{1,3} ").matcher(replayed).find(), replayed);
         }
     }
 

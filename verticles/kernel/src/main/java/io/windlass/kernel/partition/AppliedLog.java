@@ -20,7 +20,6 @@ final class AppliedLog {
     private final Replay replay;
     private Moment end;
     private FrameLocation newest = StartPoint.BEGINNING.place();
-    private long restoredSequence;
 
     AppliedLog(int partition, FeatureStates hosts, EventLookup lookup, Upkeep upkeep) {
         this.lookup = lookup;
@@ -41,7 +40,6 @@ final class AppliedLog {
 
     private StartPoint restored(Loaded snapshot) {
         StartPoint from = snapshot.from();
-        restoredSequence = from.sequence();
         end = new Moment(end.partition(), from.sequence(), snapshot.timeNanos());
         newest = from.place();
         lookup.restore(snapshot.segments());
@@ -49,7 +47,7 @@ final class AppliedLog {
     }
 
     void reportRecovery(PartitionObserver observer) {
-        observer.recovered(replay.frames(), end.sequence() - restoredSequence);
+        observer.recovered(replay.frames(), replay.events());
     }
 
     /** Prepares for the next frame, before it changes any row. */

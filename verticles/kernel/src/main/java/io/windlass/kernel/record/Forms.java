@@ -21,7 +21,6 @@ final class Forms {
     private static final int LIST_MAX = 100;
     private static final int NAME_CHARS_MAX = 256;
     private static final String NANOS = "Nanos";
-
     private static final String EMPTY_LIST = "[]";
 
     private Forms() {}

@@ -35,6 +35,7 @@ public final class LogReplay {
     private final long end;
     private final boolean decides;
     private Moment newest;
+    private long applied;
 
     private interface Beginning {
         Optional<Loaded> load(Tables empty) throws IOException;
@@ -108,6 +109,11 @@ public final class LogReplay {
         return newest;
     }
 
+    /** The number of events that were applied. */
+    public long events() {
+        return applied;
+    }
+
     /** The digest of the rows. */
     public long digest() {
         return tables.digest();
@@ -139,6 +145,7 @@ public final class LogReplay {
             } else {
                 replay.frame(events);
             }
+            applied += events.count();
             long last = events.firstSequence() + events.count() - 1;
             newest = new Moment(newest.partition(), last, events.timeNanos());
             listener.reached(newest, tables.digest());

@@ -18,6 +18,7 @@ public final class Replay {
     private final EventCodec codec;
     private final Tables tables;
     private long frames;
+    private long applied;
 
     /** Never read; keeps the JIT compiler from eliminating the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
@@ -34,9 +35,15 @@ public final class Replay {
         return frames;
     }
 
+    /** The number of their events, which is less than the span of their sequences after a restore. */
+    public long events() {
+        return applied;
+    }
+
     /** Applies a frame's events to the committed rows. */
     public void frame(Consensus.Proposal events) {
         frames++;
+        applied += events.count();
         Source source = new Source(events.bytes());
         for (int from = 0; from < events.count(); from += GROUP) {
             int size = Math.min(GROUP, events.count() - from);
