@@ -2,7 +2,6 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
-import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
@@ -85,7 +84,7 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
         public List<String> read(Friends committed, Moment now) {
             return committed
                     .pairsOf(user)
-                    .filter(pair -> isOwned(committed, pair))
+                    .filter(pair -> isOwned(committed, pair, user))
                     .map(pair -> pair.other(user.userId()))
                     .limit(STEP)
                     .toList();
@@ -93,11 +92,11 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
     }
 
     /** The block of another user outlasts the deletion, which would otherwise be a way around it. */
-    private static boolean isOwned(Friends state, Pair pair) {
+    private static boolean isOwned(Friends state, Pair pair, UserId user) {
         return state.friendship(pair)
                 .filter(one -> one.state().isFriendship()
                         && one.state() != Friendship.State.COPY
-                        && one.link() != Link.BOTH_BLOCK)
+                        && !one.link().isBlockBy(!pair.first().equals(user.userId())))
                 .isPresent();
     }
 
@@ -109,7 +108,7 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
             List<Event<Friends>> events = friends.stream()
                     .distinct()
                     .map(friend -> Pair.of(user.tenant(), user.userId(), friend))
-                    .filter(pair -> isOwned(state, pair))
+                    .filter(pair -> isOwned(state, pair, user))
                     .<Event<Friends>>map(pair ->
                             new Unfriended(new Unfriend(pair, pair.first().equals(user.userId()))))
                     .toList();
