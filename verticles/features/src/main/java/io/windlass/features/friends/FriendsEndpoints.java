@@ -42,6 +42,7 @@ final class FriendsEndpoints {
     static final List<Endpoint<Friends>> ALL = List.of(
             CONDITIONS.guard(putUser()),
             ListUsers.endpoint(PROFILE),
+            CountUsers.endpoint(),
             findUser(),
             CONDITIONS.guard(withTerms(
                     RecordEndpoint.put(

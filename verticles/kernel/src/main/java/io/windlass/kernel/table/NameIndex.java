@@ -3,7 +3,9 @@ package io.windlass.kernel.table;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -33,6 +35,7 @@ public final class NameIndex<R> implements RowFollower {
 
     private final BitSet present = new BitSet();
     private final BitSet changed = new BitSet();
+    private final Map<Integer, Long> counts = new HashMap<>();
     private long memoryBytes;
 
     private record Entry(int tenant, String name, int row) {
@@ -60,6 +63,12 @@ public final class NameIndex<R> implements RowFollower {
                         entry -> entry != null && entry.tenant == tenant && entry.name.startsWith(start),
                         sorted::higher)
                 .map(entry -> reader.apply(entry.row).orElseThrow());
+    }
+
+    /** The number of a tenant's rows. */
+    public long count(int tenant) {
+        settled();
+        return counts.getOrDefault(tenant, 0L);
     }
 
     /** The rows of all tenants, in no order, read on demand. */
@@ -101,10 +110,12 @@ public final class NameIndex<R> implements RowFollower {
         byRow.set(row, entry);
         if (old != null) {
             sorted.remove(old);
+            counts.computeIfPresent(old.tenant, (tenant, count) -> count == 1 ? null : count - 1);
             memoryBytes -= old.bytes();
         }
         if (entry != null) {
             sorted.add(entry);
+            counts.merge(entry.tenant, 1L, Long::sum);
             memoryBytes += entry.bytes();
         }
     }

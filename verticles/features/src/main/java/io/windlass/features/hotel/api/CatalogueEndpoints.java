@@ -42,6 +42,7 @@ public final class CatalogueEndpoints {
     private static List<Endpoint<Hotels>> reading() {
         return List.of(
                 ListHotels.endpoint(),
+                ArrivalsToday.endpoint(),
                 get(613, HOTEL + "/room-types", READ, "Lists the room types of a hotel")
                         .asks(CatalogueQuestion.ListRoomTypes.class, CatalogueQuestion.RoomTypeList.class),
                 get(614, TYPE, READ, "Reads a room type")

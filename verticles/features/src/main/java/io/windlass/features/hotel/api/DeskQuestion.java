@@ -31,6 +31,13 @@ import java.util.TreeMap;
 
 /** Questions of the front desk. */
 sealed interface DeskQuestion extends Question<Hotels> {
+    /** Whether the desk counts on these guests: they hold rooms, and have paid or may pay later. */
+    static boolean isExpected(Guests one, Hotels committed) {
+        return one.status().holdsRooms()
+                && (one.status().isPaid()
+                        || committed.bill(one.reservation().get()).isConfirmed());
+    }
+
     /** Asks for a hotel. */
     record ShowHotel(Hotel.Id id) implements DeskQuestion {
         @Override
@@ -112,9 +119,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                 return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
             }
             List<Guests> inHouse = committed.stays.in(hotel.get().number(), date).stream()
-                    .filter(one -> one.status().holdsRooms())
-                    .filter(one -> one.status().isPaid()
-                            || committed.bill(one.reservation().get()).isConfirmed())
+                    .filter(one -> isExpected(one, committed))
                     .toList();
             List<Reservation> arriving = inHouse.stream()
                     .filter(one -> one.checkIn().equals(date))

@@ -8,6 +8,7 @@ import io.windlass.kernel.record.archive.RecordArchive;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +83,13 @@ public final class Arrivals implements RecordFollower<Reservation> {
                 .filter(one -> !one.checkIn.isAfter(night) && one.checkOut.isAfter(night))
                 .sorted(Comparator.comparing(Guests::checkIn).thenComparingLong(Guests::number))
                 .toList();
+    }
+
+    /** The reservations in memory that begin on {@code date}. Only finished ones leave memory. */
+    public Collection<Guests> arriving(int hotel, LocalDate date) {
+        long day = date.toEpochDay();
+        return all.subMap(new Place(hotel, day, 0), new Place(hotel, day + 1, 0))
+                .values();
     }
 
     /** The exponent of the next power of two, so that a search reads few stays of other nights. */

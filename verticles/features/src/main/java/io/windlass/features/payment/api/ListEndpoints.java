@@ -5,6 +5,7 @@ import io.windlass.features.payment.payouts.ListPayouts;
 import io.windlass.features.payment.queries.ListPayments;
 import io.windlass.features.payment.queries.ListWalk;
 import io.windlass.features.payment.queries.Listing;
+import io.windlass.features.payment.queries.PaymentVolume;
 import io.windlass.features.payment.refunds.ListRefunds;
 import io.windlass.features.payment.reports.ListProviderEntries;
 import io.windlass.features.payment.sellers.ListSellers;
@@ -44,6 +45,12 @@ final class ListEndpoints {
                     "Lists the provider's entries, newest first",
                     ListProviderEntries.class,
                     ListProviderEntries.ProviderEntryList.class),
+            walks(
+                    761,
+                    "/v1/audit/payment-volume",
+                    "Adds up the succeeded payments since a time, by hour and currency",
+                    PaymentVolume.class,
+                    PaymentVolume.Volume.class),
             sellers("/v1/sellers"));
 
     private ListEndpoints() {}

@@ -63,6 +63,8 @@ public final class PaymentEndpoints {
             get(703, SELLER + "/balance", READ, "Shows the balances of a seller")
                     .asks(PaymentQuestion.ShowBalance.class, Seller.Balance.class),
             get(705, PAYMENT, READ, "Shows a payment").asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
+            get(762, "/v1/orders/{order_id}/payment", READ, "Shows the payment of an order")
+                    .asks(PaymentQuestion.ShowPaymentOf.class, Payment.Shown.class),
             post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
                     .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
             post(736, PAYMENT + "/assign", OPERATE, "Assigns a refund or dispute at the provider to an order")

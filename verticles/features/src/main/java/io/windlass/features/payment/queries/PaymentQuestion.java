@@ -1,6 +1,7 @@
 package io.windlass.features.payment.queries;
 
 import io.windlass.features.payment.state.Dispute;
+import io.windlass.features.payment.state.Order;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
@@ -24,6 +25,19 @@ public sealed interface PaymentQuestion extends Question<Payments> {
             return Finding.found(
                     committed.payments.find(id).map(payment -> committed.shown(payment, now.position())),
                     PaymentRejection.PAYMENT_NOT_FOUND);
+        }
+    }
+
+    /** Asks for the payment of an order. */
+    record ShowPaymentOf(Order.Id id) implements PaymentQuestion {
+        @Override
+        public Finding<Payments> ask(Payments committed, Moment now) {
+            return Finding.found(
+                    committed
+                            .places
+                            .find(id)
+                            .map(place -> committed.shown(committed.payment(place.payment()), now.position())),
+                    PaymentRejection.ORDER_NOT_FOUND);
         }
     }
 

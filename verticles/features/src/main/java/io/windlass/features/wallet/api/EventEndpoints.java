@@ -9,6 +9,7 @@ import io.windlass.features.wallet.history.HistoryFields;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PastCut;
 import io.windlass.features.wallet.history.PrefixSum;
+import io.windlass.features.wallet.history.TransferVolume;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -40,6 +41,7 @@ final class EventEndpoints {
                     "Adds up the accounts with a prefix, now, at a cut or at a time",
                     List.of(HistoryFields.PREFIX, HistoryFields.AT_CUT, HistoryFields.AT_TIME),
                     new Verb.Ask<>(HistoryResults.SUMS, PrefixSum::read)),
+            TransferVolume.ENDPOINT,
             WalletEndpoints.get(
                     145,
                     "/v1/events",

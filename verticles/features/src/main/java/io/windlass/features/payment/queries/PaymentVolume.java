@@ -1,0 +1,93 @@
+package io.windlass.features.payment.queries;
+
+import io.windlass.features.payment.state.Payment;
+import io.windlass.features.payment.state.Payments;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Tenant;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Adds up the succeeded payments of a tenant by the hour of their creation. A page has as many as one walk passes. */
+public record PaymentVolume(
+        @Tenant int tenant,
+
+        @Property(name = "from", value = "The start of the first hour.", example = "2027-01-01T09:00:00.000000000Z")
+        long fromAtNanos,
+
+        @Pages.Cursor Optional<String> cursor)
+        implements Listing<Payment, PaymentVolume.Hour> {
+    private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** A page of sums. */
+    public record Volume(
+            @Property("The hours with payments, newest first. The next page may add to the last of them.")
+            List<Hour> hours,
+
+            @Pages.Next Optional<String> nextCursor)
+            implements RecordDocument {}
+
+    /** The payments of an hour in one currency. */
+    public record Hour(
+            @Property(
+                    name = "start",
+                    value = "A whole number of hours after from.",
+                    example = "2027-01-01T09:00:00.000000000Z")
+            long startAtNanos,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
+            @Property(value = "The number of payments.", example = "2")
+            long count,
+
+            @Property(value = "Their sum, before refunds and fees.", example = "30.00")
+            String amount) {
+        Hour plus(Hour other) {
+            BigDecimal sum = new BigDecimal(amount).add(new BigDecimal(other.amount));
+            return new Hour(startAtNanos, currency, count + other.count, sum.toPlainString());
+        }
+    }
+
+    @Override
+    public int limit() {
+        return Integer.MAX_VALUE - 1;
+    }
+
+    @Override
+    public Listing.Range<Payment> range(Payments committed) {
+        List<Long> succeeded = List.of(Payments.statusGroup(tenant, Payment.Status.SUCCEEDED));
+        return new Listing.Range<>(committed.paymentsByStatus, succeeded, fromAtNanos, Long.MAX_VALUE);
+    }
+
+    @Override
+    public Optional<Payment> find(Payments committed, String id) {
+        return committed.payments.find(new Payment.Id(tenant, id));
+    }
+
+    @Override
+    public String id(Payment row) {
+        return row.id().paymentId();
+    }
+
+    @Override
+    public List<Hour> items(Payments committed, Payment row) {
+        long start = row.createdAtNanos() - (row.createdAtNanos() - fromAtNanos) % HOUR_NANOS;
+        return List.of(new Hour(start, row.money().code(), 1, row.money().format(row.amount())));
+    }
+
+    @Override
+    public Document page(List<Hour> items, Optional<String> nextCursor) {
+        Map<Hour, Hour> sums = new TreeMap<>(
+                Comparator.comparingLong(Hour::startAtNanos).reversed().thenComparing(Hour::currency));
+        items.forEach(one -> sums.merge(one, one, Hour::plus));
+        return new Volume(List.copyOf(sums.values()), nextCursor);
+    }
+}
