@@ -15,7 +15,8 @@ const PAYING = ['payments', 'hotel'];
 const at = (root, pointer) => pointer.split('/').filter(Boolean).reduce((value, name) => value?.[name], root);
 
 /** @param {Json} answer @param {Json} [wanted] */
-const has = (answer, wanted = {}) => Object.entries(wanted).every(([pointer, value]) => at(answer, pointer) === value);
+const has = (answer, wanted = {}) => Object.entries(wanted).every(
+  ([pointer, value]) => (at(answer, pointer) ?? null) === value);
 
 /** @param {Json} template @param {Json} values @returns {Json} */
 function fill(template, values) {
@@ -39,7 +40,7 @@ async function answerOf(step) {
       const answer = await send(method, path, step.body, step.key ? { 'Idempotency-Key': step.key } : {});
       if (has(answer, step.until)) return answer;
     } catch (error) {
-      if (error instanceof Problem && step.may?.includes(error.code)) return {};
+      if (error instanceof Problem && step.may?.includes(error.code)) return { code: error.code };
       if (!(error instanceof Problem) || ![429, 503, 504].includes(error.status) || tries === TRIES) throw error;
     }
     await new Promise((resume) => { setTimeout(resume, PAUSE_MILLIS); });
@@ -54,7 +55,7 @@ async function run(steps, values) {
       const step = fill(template, { ...values, item });
       if (Number(step.positive ?? 1) <= 0) continue;
       const answer = await answerOf(step);
-      if (!has(answer, step.only)) return false;
+      if (!has(answer, step.only)) return step.optional ?? false;
       for (const [name, pointer] of Object.entries(step.keep ?? {})) values[name] = at(answer, pointer);
     }
   }

@@ -29,7 +29,7 @@ public final class LivingSample {
     /**
      * The result for one system.
      *
-     * @param state {@code loaded}, {@code removed}, {@code kept}, {@code off}, {@code skipped} or
+     * @param state {@code loaded}, {@code removed}, {@code off}, {@code skipped} or
      *     {@code failed}
      * @param detail its content, the remains, or the reason
      */
@@ -83,9 +83,7 @@ public final class LivingSample {
     public List<Part> remove() {
         List<Part> parts = new ArrayList<>();
         for (int i = systems.size() - 1; i >= 0; i--) {
-            JsonObject system = systems.get(i);
-            String state = system.containsKey("remove") ? "removed" : "kept";
-            parts.add(send(system, "remove", state, "stays"));
+            parts.add(send(systems.get(i), "remove", "removed", "stays"));
             bar.show("remove", parts.size(), systems.size());
         }
         Collections.reverse(parts);

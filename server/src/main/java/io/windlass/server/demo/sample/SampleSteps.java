@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -23,8 +24,9 @@ import java.util.concurrent.locks.LockSupport;
  *   cycle     the same, for one value in each tick
  *   positive  an amount: the step is left out unless it is above 0
  *   may       codes of refusals that mean that there is nothing to do
- *   until     values by JSON pointer: the step is repeated until its answer has them
+ *   until     values by JSON pointer: the step is repeated until its answer has them; null is no value
  *   only      the same: the rest of the list is left out unless the answer has them
+ *   optional  true if the list counts as sent although its rest is left out
  *   pages     the member of a list: the answer gets the items of all its pages
  *   keep      JSON pointers by name: these parts of the answer become values
  * </pre>
@@ -59,7 +61,7 @@ final class SampleSteps {
             for (Object item : items(step)) {
                 values.put("item", item);
                 if (isPositive(step) && !send(step)) {
-                    return false;
+                    return step.getBoolean("optional", false);
                 }
             }
         }
@@ -137,7 +139,7 @@ final class SampleSteps {
     }
 
     private static boolean has(JsonObject answer, JsonObject wanted) {
-        return wanted.stream().allMatch(one -> one.getValue().equals(at(answer, one.getKey())));
+        return wanted.stream().allMatch(one -> Objects.equals(one.getValue(), at(answer, one.getKey())));
     }
 
     private static Object at(JsonObject answer, String pointer) {
