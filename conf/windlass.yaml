@@ -42,6 +42,11 @@ http:
     queue: 262144   # a client is disconnected if this many bytes stay unread for http.stream.seconds
     seconds: 10     # the time for which http.stream.queue may stay full
 
+console:            # the maps of the console
+  tiles: ""         # the public address from which browsers load streets, such as
+                    # https://tiles.example/{z}/{x}/{y}.png; empty: maps show only coasts
+  attribution: ""   # the credit that the provider of the tiles asks for, as plain text
+
 jwt:                # JWTs of an identity provider as tokens of end users
   keys: ""          # a JWKS address, or a file with a JWKS or a public key in PEM; empty: disabled
   issuer: ""        # the required claim iss

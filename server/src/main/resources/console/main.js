@@ -75,7 +75,7 @@ function topbar() {
     <button class="menu" aria-label="Menu" aria-controls="sidebar" aria-expanded=${state.isMenuOpen} @click=${toggle}>
       ${icon(MENU)}</button>
     <form role="search" @submit=${find}><input type="search" name="q" required autocomplete="off" aria-label="Search"
-      aria-keyshortcuts="/" placeholder="Search for any id"></form>
+      aria-keyshortcuts="/" placeholder="Name, email, id or reference"></form>
     <span class="quiet wide">Node ${session.info.node_id} · tenant ${session.caller?.tenant}</span>
     ${isOn(alerts) ? firingBadge() : nothing}
     <span class="badge ${live.isOpen ? 'good' : 'warn'}">${live.isOpen ? 'live' : 'connecting'}</span>

@@ -1,19 +1,24 @@
 /** The pages that span all systems: the overview and the search. */
 import { Problem, messageOf } from './core/api.js';
-import { sparkline } from './core/chart.js';
 import { action } from './core/forms.js';
-import { rates } from './core/live.js';
 import { go, query } from './core/router.js';
 import { sample } from './core/sample.js';
 import { may } from './core/session.js';
-import { badge, card, code, counted, empty, heading, html, icon, link, notice, number, table } from './core/ui.js';
+import {
+  badge, card, code, columns, empty, heading, html, icon, link, nothing, notice, number, table,
+} from './core/ui.js';
 import { SECTIONS, isOn } from './sections.js';
+import { FIGURES, VOLUMES } from './today.js';
 
-/** @typedef {import('./core/router.js').Section} Section */
+/**
+ * @typedef {import('./core/router.js').Section} Section
+ * @typedef {{result?: import('./core/api.js').Json, failure?: string, isDone?: boolean, dueAt: number,
+ *   done?: Promise<void>}} Reading
+ */
 
 const READ_MILLIS = 5000;
-const CURVE_SECONDS = 60;
-const RATE_SECONDS = 10;
+const PAUSE_FACTOR = 5;
+const PATIENCE_MILLIS = 1000;
 
 const readable = () => SECTIONS.filter((section) => isOn(section) && may(`${section.system}:read`));
 
@@ -23,23 +28,36 @@ const isLimited = () => SECTIONS.some((section) => section.count && isOn(section
 /** The subject of a sentence about an empty result. */
 const nothingSeen = () => (isLimited() ? 'Nothing that this key can read' : 'Nothing');
 
-/** @param {Section} section */
-async function read(section) {
-  /** @type {string | undefined} */
-  let failure;
-  const fail = (/** @type {unknown} */ error) => {
+/** @type {Map<() => Promise<unknown>, Reading>} */
+const readings = new Map();
+
+/**
+ * The last result of `read`, which is called again in the background. A slow one delays no other, and gets a longer
+ * pause, so that an open overview takes a small share of the node at any size.
+ * @param {() => Promise<import('./core/api.js').Json>} read
+ */
+function latest(read) {
+  const reading = readings.get(read) ?? { dueAt: 0 };
+  readings.set(read, reading);
+  const start = Date.now();
+  if (start < reading.dueAt) return reading;
+  reading.dueAt = Infinity;
+  reading.done = read().then((result) => ({ result, failure: undefined }), (error) => (
     // A key with a prefix cannot list everything.
-    if (!(error instanceof Problem && error.status === 403)) failure = messageOf(error);
-    return undefined;
-  };
-  const [size, attention] = await Promise.all([section.count?.().catch(fail), section.attention?.().catch(fail)]);
-  const unread = failure ? [{ text: `Cannot be read: ${failure}`, href: `/console/${section.name}` }] : [];
-  return { section, size, failure, attention: [...attention ?? [], ...unread] };
+    { result: undefined, failure: error instanceof Problem && error.status === 403 ? undefined : messageOf(error) }
+  )).then((outcome) => {
+    const pause = outcome.result?.isPartial ? 0 : Math.max(READ_MILLIS, PAUSE_FACTOR * (Date.now() - start));
+    Object.assign(reading, outcome, { isDone: true, dueAt: Date.now() + pause });
+  });
+  return reading;
 }
 
-/** The counts are read less often than the curves are drawn. @type {Awaited<ReturnType<typeof read>>[]} */
-let reports = [];
-let readAt = 0;
+/** What a card shows in place of a result. @param {Reading | undefined} reading */
+const lacking = (reading) => html`<p class="quiet">${reading && !reading.isDone ? 'Counting…'
+  : reading?.failure ?? 'The key does not allow reading all of this.'}</p>`;
+
+/** @param {(() => Promise<unknown>) | undefined} read */
+const known = (read) => read && readings.get(read);
 
 /** @param {'load' | 'remove'} verb @param {Section[]} sections @param {string} label @param {string} style */
 const sampleAction = (verb, sections, label, style) => action({
@@ -52,7 +70,7 @@ const sampleAction = (verb, sections, label, style) => action({
     : 'Removes the sample. Its accounts are emptied, and stay in the books with its transfers and payments.',
   async run() {
     const skipped = await sample(verb, sections.map(({ system }) => system));
-    readAt = 0;
+    readings.clear();
     const done = verb === 'load' ? 'The sample is loaded.' : 'The sample is removed.';
     return { message: skipped.join(' ') || done, tone: skipped.length > 0 ? 'warn' : 'good' };
   },
@@ -60,25 +78,29 @@ const sampleAction = (verb, sections, label, style) => action({
 
 /** @param {Section} section */
 function systemCard(section) {
-  const { size, failure } = reports.find((report) => report.section === section) ?? {};
-  const curve = rates(section.system).slice(-CURVE_SECONDS).map(([, rate]) => rate);
-  const recent = curve.slice(-RATE_SECONDS);
-  const rate = recent.reduce((sum, one) => sum + one, 0) / Math.max(1, recent.length);
+  const size = known(section.count)?.result;
   let content;
   if (!isOn(section)) {
     content = html`<p class="quiet">Switched off by the setting <code>systems</code>.</p>`;
   } else if (!size) {
-    content = html`<p class="quiet">${failure ?? 'The key does not allow listing this system.'}</p>`;
+    content = lacking(known(section.count));
   } else if (size.count === 0) {
-    content = html`<p>${section.purpose}</p>${code(section.command?.() ?? '')}<div class="row spread">
+    content = html`<p>${section.purpose}</p>
+      <details><summary>Show a first request</summary>${code(section.command?.() ?? '')}</details>
+      <div class="row spread">
       ${sampleAction('load', [section], 'Load sample', '')}${link(`/docs/${section.manual}`, 'Manual')}</div>`;
   } else {
-    content = html`<div><p><span class="figure">${number(size.count)}${size.more ? '+' : ''}</span>
-      ${size.unit[size.count === 1 ? 0 : 1]}</p>
-      <p class="quiet">${counted(rate, 'write', 'writes', rate < 10 ? 1 : 0)} a second</p></div>${sparkline(curve)}`;
+    content = html`<p><span class="figure">${number(size.count)}</span> ${size.unit[size.count === 1 ? 0 : 1]}</p>`;
   }
   return html`<section class="card">
     <h2>${icon(section.icon)}${link(`/console/${section.name}`, section.title)}</h2>${content}</section>`;
+}
+
+/** @param {import('./today.js').Figure} figure */
+function figureCard({ title, section, tab = '', read, show }) {
+  const reading = known(read);
+  return html`<section class="card"><h2>${link(`/console/${section}${tab}`, title)}</h2>
+    ${reading?.result ? show(reading.result) : lacking(reading)}</section>`;
 }
 
 /** @param {{section: Section, text: string, href: string}[]} rows @param {string} label @param {unknown} none */
@@ -87,24 +109,44 @@ const links = (rows, label, none) => table(label, [
   { label: 'Section', cell: (row) => badge(row.section.title) },
 ], rows, none);
 
+/** @param {Section[]} sections */
+function attention(sections) {
+  const rows = sections.flatMap((section) => {
+    const { result = [], failure } = known(section.attention) ?? {};
+    const unread = failure ? [{ text: `Cannot be read: ${failure}`, href: `/console/${section.name}` }] : [];
+    return [...result, ...unread].map((item) => ({ section, ...item }));
+  });
+  const isDone = sections.every((section) => !section.attention || known(section.attention)?.isDone);
+  return { rows, none: html`<p class="quiet">${isDone ? `${nothingSeen()} needs attention.` : 'Checking…'}</p>` };
+}
+
 async function overviewPage() {
-  if (Date.now() - readAt > READ_MILLIS) {
-    reports = await Promise.all(readable().map(read));
-    readAt = Date.now();
-  }
+  const sections = readable();
+  const [volumes, figures] = [VOLUMES, FIGURES].map(
+    (all) => all.filter((figure) => sections.some(({ name }) => name === figure.section)));
+  const first = [...sections.flatMap((section) => [section.count, section.attention]),
+    ...[...volumes, ...figures].map(({ read }) => read)]
+    .flatMap((read) => (read ? [latest(read)] : [])).filter(({ isDone }) => !isDone);
+  await Promise.race([Promise.all(first.map(({ done }) => done)),
+    new Promise((resume) => { setTimeout(resume, PATIENCE_MILLIS); })]);
   const systems = SECTIONS.filter((section) => section.count);
   const served = systems.filter(isOn);
-  const isEmpty = !isLimited() && reports.every(({ size }) => !size?.count);
-  const waiting = reports.flatMap(({ section, attention }) => attention.map((item) => ({ section, ...item })));
-  return html`${heading(isEmpty ? 'Welcome to Windlass' : 'Overview', {
-    about: isEmpty ? 'One server with eight back ends. Load the sample to look around, or copy a first request.'
-      : 'Counts are those of your tenant. Rates and curves are those of this node, since this tab was opened.',
-    actions: [sampleAction('load', served, 'Load all samples', isEmpty ? 'primary' : ''),
-      isEmpty ? '' : sampleAction('remove', served, 'Remove samples', '')],
-  })}
-  ${isEmpty && waiting.length === 0 ? '' : card('Needs attention',
-    links(waiting, 'Issue', html`<p class="quiet">${nothingSeen()} needs attention.</p>`))}
-  <div class="systems">${systems.map(systemCard)}</div>`;
+  const isEmpty = !isLimited() && served.every((section) => known(section.count)?.result?.count === 0);
+  const { rows, none } = attention(sections);
+  const waiting = isEmpty && rows.length === 0 ? nothing : card('Needs attention', links(rows, 'Issue', none));
+  const load = sampleAction('load', served, 'Load all samples', isEmpty ? 'primary' : 'small');
+  const cards = html`<div class="systems">${systems.map(systemCard)}</div>`;
+  if (isEmpty) {
+    return html`${heading('Welcome to Windlass', { actions: load,
+      about: 'One server with eight back ends. Load the sample to look around, or begin with one system.' })}
+    ${waiting}${cards}`;
+  }
+  return html`${heading('Overview', { about: `Your tenant's figures. Today began at midnight in ${
+    Intl.DateTimeFormat().resolvedOptions().timeZone}.` })}
+  ${volumes.length > 0 ? html`<div class="today">${columns(...volumes.map(figureCard))}</div>` : nothing}
+  ${figures.length > 0 ? html`<div class="systems">${figures.map(figureCard)}</div>` : nothing}
+  ${waiting}${cards}
+  <div class="row end">${load}${sampleAction('remove', served, 'Remove samples', 'small')}</div>`;
 }
 
 async function searchPage() {
@@ -112,13 +154,15 @@ async function searchPage() {
   const sections = text ? readable() : [];
   const results = await Promise.allSettled(sections.map(async (section) => (
     (await section.search?.(text) ?? []).flatMap((hit) => (hit ? [{ section, ...hit }] : [])))));
-  const hits = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  const found = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  const hits = found.filter((hit, i) => !hit.isGap && found.findIndex((one) => one.href === hit.href) === i);
+  const gaps = found.filter((hit) => hit.isGap).map((gap) => html`<p class="quiet">${link(gap.href, gap.text)}</p>`);
   const failures = results.flatMap((result, i) => (result.status === 'rejected'
     ? [notice(`${sections[i].title} could not be searched: ${messageOf(result.reason)}`, 'warn')] : []));
-  if (hits.length === 1 && failures.length === 0 && text === query('q')) go(hits[0].href, true);
-  return html`${heading('Search', { about: html`Objects with the id <code>${text}</code>` })}${failures}
-    ${card('', links(hits, 'Result',
-    empty(`${nothingSeen()} has this id. Each section lists and filters its objects.`)))}`;
+  if (hits.length === 1 && failures.length + gaps.length === 0 && text === query('q')) go(hits[0].href, true);
+  return html`${heading('Search', { about: html`Results for <code>${text}</code>` })}${failures}
+    ${card('', links(hits, 'Result', empty(`${nothingSeen()} was found. Try the beginning of a name, `
+      + 'a guest\'s email address, a whole id or a reference.')))}${gaps}`;
 }
 
 const PLAIN = { system: '', purpose: '', manual: 'console',

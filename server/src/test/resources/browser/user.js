@@ -21,6 +21,10 @@ async function until(wanted, look) {
 const named = (selector, words) => /** @type {HTMLElement[]} */ ([...scope().querySelectorAll(selector)]).filter(
   (one) => one.checkVisibility() && plain(one.ariaLabel ?? one.textContent).replace(' (optional)', '') === words);
 
+/** Whether a part of a table lies beyond the edge of its card. @param {Element} part */
+const isCut = (part) => (
+  part.getBoundingClientRect().right > (part.closest('.scroll')?.getBoundingClientRect().right ?? Infinity) + 1);
+
 Reflect.set(window, 'user', {
   /** @param {string} words @param {string} row words of the table row or card that has the control
    * @param {string} within a selector of its surroundings */
@@ -49,7 +53,7 @@ Reflect.set(window, 'user', {
   /** @param {string} words */
   isDisabled: (words) => until(`disabled button "${words}"`, () => named('button:disabled', words).length > 0),
 
-  /** The violations of axe, a page that is wider than its window, and files of other hosts. */
+  /** The violations of axe, a page that is wider than its window, cut amounts and actions, and files of other hosts. */
   async faults() {
     await until('content', () => true);
     /** @type {import('axe-core').AxeResults} */
@@ -58,6 +62,8 @@ Reflect.set(window, 'user', {
     return [
       ...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`),
       ...(scrollWidth > clientWidth ? [`the page is ${scrollWidth} px wide`] : []),
+      ...[...document.querySelectorAll('td.number, td button')].filter(isCut)
+        .map((one) => `cut: ${plain(one.textContent)}`),
       ...performance.getEntriesByType('resource').map(({ name }) => name)
         .filter((name) => !name.startsWith(location.origin) && !name.startsWith('data:')),
       ...errors,

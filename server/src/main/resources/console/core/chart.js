@@ -3,7 +3,8 @@ import { html } from './ui.js';
 
 /**
  * @typedef {{label: string, points: [number, number][]}} Series times in ms since 1970; NaN is a gap
- * @typedef {{series: Series[], stepped?: boolean, fromZero?: boolean}} Lines
+ * @typedef {{series: Series[], stepped?: boolean, fromZero?: boolean, until?: number}} Lines
+ *   With `until`, the axis goes on to that time.
  */
 
 const COLOURS = ['#3b74f0', '#d9822b', '#1fa37a', '#b455d6', '#dd4f68', '#1c9fbd', '#8c9a1e', '#7d879c'];
@@ -15,13 +16,14 @@ const dots = (/** @type {{dataset: {data: {y: number}[]}, dataIndex: number}} */
   [-1, 1].some((step) => Number.isFinite(dataset.data[dataIndex + step]?.y)) ? 0 : 3);
 
 /** @param {Lines} lines @returns {import('./api.js').Json} the configuration of Chart.js */
-function configuration({ series, stepped = false, fromZero = true }) {
+function configuration({ series, stepped = false, fromZero = true, until }) {
   const style = getComputedStyle(document.documentElement);
   const [color, line] = ['--quiet', '--line'].map((name) => style.getPropertyValue(name));
   const ends = series.flatMap(({ points }) => (points.length ? [points[0][0], points[points.length - 1][0]] : []));
-  const span = Math.max(...ends) - Math.min(...ends);
+  const span = (until ?? Math.max(...ends)) - Math.min(...ends);
   const stamp = (/** @type {number} */ at) => new Date(at).toLocaleString('sv');
-  const tick = (/** @type {number} */ at) => stamp(at).slice(span > DAY_MILLIS ? 5 : 11, span > 1_200_000 ? 16 : 19);
+  const tick = (/** @type {number} */ at) => stamp(at)
+    .slice(span > DAY_MILLIS && !until ? 5 : 11, span > 1_200_000 ? 16 : 19);
   const datasets = series.map(({ label, points }, i) => ({
     label, stepped, data: points.map(([x, y]) => ({ x, y })), borderWidth: 2, pointRadius: dots,
     borderColor: COLOURS[i % COLOURS.length], backgroundColor: `${COLOURS[i % COLOURS.length]}22`,
@@ -38,9 +40,10 @@ function configuration({ series, stepped = false, fromZero = true }) {
         tooltip: { callbacks: { title } },
       },
       scales: {
-        x: { type: 'linear', bounds: 'data', grid: { display: false }, display: ends.length > 0,
+        x: { type: 'linear', bounds: 'data', grid: { display: false }, display: ends.length > 0, max: until,
           ticks: { color, count: span < 5000 ? 2 : 5, maxRotation: 0, callback: tick } },
-        y: { beginAtZero: fromZero, grid: { color: line }, ticks: { color, maxTicksLimit: 6 } },
+        y: { beginAtZero: fromZero, grid: { color: line },
+          ticks: { color, maxTicksLimit: 6, ...until && { format: { notation: 'compact' } } } },
       },
     },
   };
@@ -75,12 +78,3 @@ customElements.define('w-chart', class extends HTMLElement {
 
 /** @param {string} label says in words what the picture shows @param {Lines} lines */
 export const chart = (label, lines) => html`<w-chart role="img" aria-label=${label} .lines=${lines}></w-chart>`;
-
-/** A small curve without axes, beside a figure that says the same. @param {number[]} values oldest first */
-export function sparkline(values) {
-  const top = Math.max(...values, 1);
-  const shown = values.length > 1 ? values : [0, 0];
-  const points = shown.map((value, i) => `${i * 100 / (shown.length - 1)},${38 - 36 * value / top}`).join(' ');
-  return html`<svg class="sparkline" viewBox="0 0 100 40" preserveAspectRatio="none" aria-hidden="true">
-    <polygon points="0,40 ${points} 100,40"/><polyline points=${points}/></svg>`;
-}

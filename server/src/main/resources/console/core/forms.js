@@ -14,6 +14,7 @@ import { html, nothing, notice, toast } from './ui.js';
  * @property {string | number | boolean} [value]
  * @property {(string | [string, string])[]} [options] makes it a choice of values, or of values with labels
  * @property {string[]} [suggestions] values that complete what is typed
+ * @property {{markup: unknown, read: (form: HTMLFormElement) => unknown}} [group] makes it several controls
  * @property {string} [hint]
  * @property {RegExp} [codes] those of the refusals that are about this field although they name no member
  * @property {boolean} [optional]
@@ -38,6 +39,12 @@ export function input(field, scope, error) {
   const { name, label, type = 'text', value = '', options, suggestions, hint } = field;
   const [own, notes, list] = ['field', 'notes', 'list'].map((kind) => `${scope}-${name}-${kind}`);
   const [needed, invalid] = [!field.optional && type !== 'checkbox', error ? 'true' : nothing];
+  const note = html`
+    <div id=${notes} class=${error ? 'error' : 'quiet'} ?hidden=${!error && !hint}>${error ?? hint}</div>`;
+  if (field.group) {
+    return html`<fieldset class="field" aria-describedby=${notes}><legend>${label}</legend>
+      ${field.group.markup}${note}</fieldset>`;
+  }
   let control = html`<input id=${own} name=${name} type=${type} .value=${String(value)} .checked=${value === true}
     ?required=${needed} step=${type === 'number' ? 'any' : nothing} list=${suggestions ? list : nothing}
     autocomplete="off" aria-invalid=${invalid} aria-describedby=${notes}>`;
@@ -51,7 +58,7 @@ export function input(field, scope, error) {
   }
   return html`<div class="field"><label for=${own}>${label}</label>${control}
     ${suggestions && html`<datalist id=${list}>${suggestions.map((one) => html`<option value=${one}>`)}</datalist>`}
-    <div id=${notes} class=${error ? 'error' : 'quiet'} ?hidden=${!error && !hint}>${error ?? hint}</div></div>`;
+    ${note}</div>`;
 }
 
 /** A form whose values are parameters of the address. @param {Field[]} fields @param {string} [label] */
@@ -73,7 +80,8 @@ export const invalid = (name, detail) => new Problem(400, { detail, errors: [{ p
 
 /** @param {HTMLFormElement} form @param {Field[]} fields */
 function valuesOf(form, fields) {
-  return Object.fromEntries(fields.flatMap(({ name, type }) => {
+  return Object.fromEntries(fields.flatMap(({ name, type, group }) => {
+    if (group) return [[name, group.read(form)]];
     const control = /** @type {HTMLInputElement} */ (form.querySelector(`[name="${name}"]`));
     const text = type === 'textarea' ? control.value : control.value.trim();
     /** @type {Record<string, () => unknown>} */

@@ -1,12 +1,27 @@
 /** Lists with filters and pages. */
-import { Problem, get } from './api.js';
+import { Problem, find, get } from './api.js';
 import { filters as filterForm } from './forms.js';
 import { here, query } from './router.js';
-import { card, empty, html, nothing, notice, table } from './ui.js';
+import { card, empty, html, nothing, notice, number, table } from './ui.js';
+
+/** @typedef {import('./api.js').Json} Json @typedef {import('./router.js').Hit} Hit */
 
 const PAGE = 25;
-const COUNTED = 100;
+const PAGE_MAX = 1000;
+const HITS_MAX = 8;
 const EMPTY_PAGES_MAX = 20;
+const SEARCHED_PAGES_MAX = 3;
+
+/**
+ * A page that a filter has left empty may have a next one. Reads up to `max` of those.
+ * @param {(cursor: string) => Promise<Json>} read @param {string} member @param {string} cursor @param {number} max
+ * @returns {Promise<Json>}
+ */
+async function firstFilled(read, member, cursor, max) {
+  const page = await read(cursor);
+  return max > 0 && page?.next_cursor && page[member].length === 0
+    ? firstFilled(read, member, page.next_cursor, max - 1) : page;
+}
 
 /**
  * A card with one page of a collection. The filters and the cursor are parameters of the address.
@@ -31,10 +46,7 @@ export async function list({
   let content;
   try {
     const read = (/** @type {string} */ from) => get(path, { limit: PAGE, ...parameters, ...chosen, cursor: from });
-    let page = await read(query(cursor));
-    for (let skipped = 0; skipped < EMPTY_PAGES_MAX && page[member].length === 0 && page.next_cursor; skipped++) {
-      page = await read(page.next_cursor);
-    }
+    const page = await firstFilled(read, member, query(cursor), EMPTY_PAGES_MAX);
     await Promise.all(page[member].map(async (/** @type {object} */ row) => Object.assign(row, await extend?.(row))));
     content = html`${table(title || member, columns, page[member], isFiltered ? empty('Nothing matches.') : none)}
       ${query(cursor) || page.next_cursor ? html`<div class="row end">
@@ -49,10 +61,51 @@ export async function list({
 }
 
 /**
- * Counts the first page of a collection, for the overview.
+ * The rows of all pages of a collection.
+ * @param {string} path @param {string} member @param {Parameters<typeof get>[1]} [parameters]
+ * @returns {Promise<Json[]>}
+ */
+export async function all(path, member, parameters) {
+  const rows = [];
+  let cursor;
+  do {
+    const page = await get(path, { limit: PAGE_MAX, ...parameters, cursor });
+    rows.push(...page[member]);
+    cursor = page.next_cursor;
+  } while (cursor);
+  return rows;
+}
+
+/**
+ * Counts a collection, for the overview.
  * @param {string} path @param {string} member @param {[string, string]} unit in the singular and the plural
  */
-export async function count(path, member, unit) {
-  const page = await get(path, { limit: COUNTED });
-  return { count: page[member].length, more: Boolean(page.next_cursor), unit };
+export const count = async (path, member, unit) => ({ count: (await all(path, member)).length, unit });
+
+/** Whether a name, or a word of it, begins with a text, in any case. @param {string} name @param {string} text */
+export function begins(name, text) {
+  const [whole, start] = [name, text].map((one) => one.toLowerCase());
+  return [...whole.matchAll(/^|(?<![\p{L}\p{N}])/gu)].some(({ index }) => whole.startsWith(start, index));
+}
+
+/**
+ * Searches a collection.
+ * @param {object} search
+ * @param {string} search.path
+ * @param {string} search.member the array in the answer
+ * @param {(row: Json) => Hit} search.hit
+ * @param {string} search.href the page that has the rest
+ * @param {Parameters<typeof get>[1]} [search.parameters] the node's filters
+ * @param {(row: Json) => boolean} [search.matches] the filter, if the node has none: it sees the first rows only
+ * @returns {Promise<Hit[]>}
+ */
+export async function hits({ path, member, hit, href, parameters, matches }) {
+  const read = (/** @type {string} */ cursor) => (
+    find(path, { limit: matches ? PAGE_MAX : HITS_MAX, ...parameters, cursor }));
+  const page = await firstFilled(read, member, '', SEARCHED_PAGES_MAX);
+  const rows = page?.[member].filter(matches ?? Boolean) ?? [];
+  const isCut = rows.length > HITS_MAX || (!matches && page?.next_cursor);
+  const gap = isCut ? `More ${member} may match.`
+    : page?.next_cursor && `Only ${number(page[member].length)} of the ${member} were searched word by word.`;
+  return [...rows.slice(0, HITS_MAX).map(hit), ...gap ? [{ text: gap, href, isGap: true }] : []];
 }

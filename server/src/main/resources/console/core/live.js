@@ -37,7 +37,3 @@ export function connect(onChange) {
  */
 export const between = (value) => ticks.slice(1).map(
   (now, i) => [now.at, value(ticks[i], now, (now.nanos - ticks[i].nanos) / 1e9)]);
-
-/** The events a second of a system on this node. @param {string} system */
-export const rates = (system) => between(
-  (before, now, seconds) => Math.max(0, (now.systems[system] ?? 0) - (before.systems[system] ?? 0)) / seconds);

@@ -1,15 +1,21 @@
-/** A map that pans and zooms. It has no tiles: it draws the land from a file of the node, and a grid of degrees. */
+/** A map that pans and zooms. Without tiles it draws the land from a file of the node, and a grid of degrees. */
+import { messageOf } from './api.js';
 import { go } from './router.js';
-import { html } from './ui.js';
+import { session } from './session.js';
+import { html, number, toast } from './ui.js';
 
 /**
  * @typedef {import('/console/lib/leaflet.js').Map} Sheet
  * @typedef {import('/console/lib/leaflet.js').LatLng} LatLng
  * @typedef {[number, number]} Point latitude and longitude
  * @typedef {[number, number, number, number]} Box west, south, east and north
+ * @typedef {{at: Point, text: string, href?: string, isMain?: boolean, count?: number}} Mark
+ *   One with a count above 1 stands for that many.
  * @typedef {object} Scene
  * @property {string} subject the map moves to what it shows when this changes, and otherwise stays
- * @property {{at: Point, text: string, href?: string, isMain?: boolean}[]} marks
+ * @property {Mark[]} marks
+ * @property {{total: number, markOf: (box: Box) => Promise<Mark | undefined>}} [crowd] reads what is too much for
+ *   `marks`, which then give only its extent
  * @property {{at: Point, metres: number}} [circle]
  * @property {Box} [area]
  * @property {{box: Box, isRead: boolean}[]} [cells] of an index
@@ -20,6 +26,12 @@ import { html } from './ui.js';
 const LABELS_MAX = 12;
 const STREET_ZOOM = 16;
 const INSET_ZOOM = 3;
+const ZOOM_MAX = 19;
+const CLUSTER_PIXELS = 80;
+const CLUSTER_RADIUS = 20;
+
+/** The least difference between two coordinates of the node. */
+const DEGREE_STEP = 1e-7;
 
 /** @type {typeof import('/console/lib/leaflet.js')} */
 let L;
@@ -96,6 +108,14 @@ function addInset(sheet) {
   }).on('unload', () => inset.remove());
 }
 
+/** @param {Sheet} sheet */
+function addTiles(sheet) {
+  const { url, attribution } = session.info.map_tiles;
+  // Leaflet would take the attribution as HTML.
+  const credit = attribution.replace(/[&<]/g, (/** @type {string} */ sign) => `&#${sign.charCodeAt(0)};`);
+  L.tileLayer(url, { maxZoom: ZOOM_MAX, attribution: credit }).addTo(sheet);
+}
+
 /** @param {Box} box */
 const corners = ([west, south, east, north]) => L.latLngBounds([south, west], [north, east < west ? east + 360 : east]);
 
@@ -115,17 +135,68 @@ function layersOf({ marks, circle, area, cells = [], trail = [] }) {
     ...(area ? [L.rectangle(corners(area), plain('area'))] : []),
     ...(circle ? [L.circle(circle.at, { ...plain('area'), radius: circle.metres })] : []),
     L.polyline(trail.map(near), plain('trail')),
-    ...marks.map(({ at, text, href, isMain }) => L
-      .circleMarker(near(at), { className: isMain ? 'mark main' : 'mark', radius: 7, bubblingMouseEvents: false })
-      // Leaflet would take a string as HTML.
-      .bindTooltip(Object.assign(document.createElement('span'), { textContent: text }),
-        { permanent: marks.length <= LABELS_MAX, direction: 'top', offset: [0, -4], opacity: 1 })
-      .on('click', () => href && go(href))),
   ];
   const points = [...marks.map(({ at }) => at), ...trail].map(near);
   if (area) return { layers, bounds: corners(area) };
   if (circle) return { layers, bounds: L.latLng(circle.at).toBounds(2.1 * circle.metres) };
   return { layers, bounds: points.length > 0 ? L.latLngBounds(points) : undefined };
+}
+
+/**
+ * The squares in view of a grid over the world, each of which gets at most one marker. They stay while the map pans.
+ * @param {Sheet} sheet @returns {Box[]} without common points
+ */
+function squaresOf(sheet) {
+  const across = Math.round(256 * 2 ** sheet.getZoom() / CLUSTER_PIXELS);
+  const zoom = Math.log2(across * CLUSTER_PIXELS / 256);
+  const view = sheet.getBounds();
+  const [from, to] = [view.getNorthWest(), view.getSouthEast()].map(
+    (corner) => sheet.project(corner, zoom).divideBy(CLUSTER_PIXELS).floor());
+  const exact = (/** @type {number} */ degrees) => Number(degrees.toFixed(7));
+  const lng = (/** @type {number} */ x) => exact(x * 360 / across - 180);
+  const lat = (/** @type {number} */ y) => exact(sheet.unproject([0, y * CLUSTER_PIXELS], zoom).lat);
+  /** @type {Box[]} */
+  const boxes = [];
+  for (let y = Math.max(0, from.y); y <= Math.min(across - 1, to.y); y++) {
+    for (let column = from.x; column <= Math.min(from.x + across - 1, to.x); column++) {
+      const x = (column % across + across) % across;
+      boxes.push([lng(x), y === across - 1 ? -90 : lat(y + 1),
+        x === across - 1 ? 180 : exact(lng(x + 1) - DEGREE_STEP), y === 0 ? 90 : exact(lat(y) - DEGREE_STEP)]);
+    }
+  }
+  return boxes;
+}
+
+/** @param {Mark[]} marks @param {Box} box @returns {Mark | undefined} */
+function markIn(marks, [west, south, east, north]) {
+  const inside = marks.filter(({ at: [lat, lng] }) => lat >= south && lat <= north && lng >= west && lng <= east);
+  return inside[0] && { ...inside[0], count: inside.length };
+}
+
+/** @param {Sheet} sheet @param {Scene} scene @param {Mark} mark @param {Box} [box] its square among clusters */
+function markerOf(sheet, scene, { at, text, href, isMain, count = 1 }, box) {
+  const near = (/** @type {number} */ lat, /** @type {number} */ lng) => (
+    L.latLng(lat, wrapped(lng, sheet.getCenter().lng)));
+  if (count === 1 || !box) {
+    return L
+      .circleMarker(near(...at), { className: isMain ? 'mark main' : 'mark', radius: 7, bubblingMouseEvents: false })
+      // Leaflet would take a string as HTML.
+      .bindTooltip(Object.assign(document.createElement('span'), { textContent: text }),
+        { permanent: !box, direction: 'top', offset: [0, -4], opacity: 1 })
+      .on('click', () => href && go(href));
+  }
+  // It keeps inside its square, and so clear of its neighbours.
+  const inside = (/** @type {number} */ value, /** @type {number} */ low, /** @type {number} */ high) => {
+    const margin = (high - low) * CLUSTER_RADIUS / CLUSTER_PIXELS;
+    return Math.max(low + margin, Math.min(high - margin, value));
+  };
+  const icon = L.divIcon({ className: 'cluster', iconSize: L.point(2, 2).multiplyBy(CLUSTER_RADIUS),
+    html: count.toLocaleString('en', { notation: 'compact' }) });
+  const open = () => (sheet.getZoom() < ZOOM_MAX ? sheet.setView(near(...at), sheet.getZoom() + 2)
+    : scene.onPick?.(at, CLUSTER_RADIUS));
+  return L.marker(near(inside(at[0], box[1], box[3]), inside(at[1], box[0], box[2])),
+    { icon, title: `${number(count)} here`, autoPanOnFocus: false })
+    .on('click', open).on('keypress', ({ originalEvent }) => originalEvent.key === 'Enter' && open());
 }
 
 export class MapElement extends HTMLElement {
@@ -137,6 +208,12 @@ export class MapElement extends HTMLElement {
 
   /** @type {import('/console/lib/leaflet.js').LayerGroup | undefined} */
   #layers;
+
+  /** @type {import('/console/lib/leaflet.js').LayerGroup | undefined} */
+  #markers;
+
+  /** The marks that were read for the squares in view. @type {Map<string, Promise<Mark | undefined>>} */
+  #squares = new Map();
 
   #drawn = '';
 
@@ -162,13 +239,13 @@ export class MapElement extends HTMLElement {
 
   #open() {
     const sheet = L.map(this.appendChild(document.createElement('div')), {
-      minZoom: 0.5, maxZoom: 19, zoomSnap: 0.25, zoomAnimation: false, scrollWheelZoom: false, doubleClickZoom: false,
-      maxBounds: [[-90, -360], [90, 360]], renderer: L.svg({ padding: 0.5 }),
+      minZoom: 0.5, maxZoom: ZOOM_MAX, zoomSnap: 0.25, zoomAnimation: false, scrollWheelZoom: false,
+      doubleClickZoom: false, maxBounds: [[-90, -360], [90, 360]], renderer: L.svg({ padding: 0.5 }),
     });
     Object.assign(sheet.getContainer(), { role: 'application', ariaLabel: 'Map: arrow keys pan, plus and minus zoom' });
     sheet.attributionControl.setPrefix('Leaflet · Land: Natural Earth');
     L.control.scale({ imperial: false }).addTo(sheet);
-    for (const add of [addLand, addGrid, addInset]) add(sheet);
+    for (const add of [...session.info.map_tiles ? [addTiles] : [addLand, addGrid], addInset]) add(sheet);
     const pick = (/** @type {LatLng} */ { lat, lng }) => this.#scene?.onPick?.(
       [rounded(lat), rounded(wrapped(lng))], sheet.distance(sheet.getCenter(), [sheet.getCenter().lat,
         sheet.getBounds().getEast()]) * 2);
@@ -178,7 +255,27 @@ export class MapElement extends HTMLElement {
       .on('keydown', ({ originalEvent: { key, target } }) => {
         if (key === 'Enter' && target === sheet.getContainer()) pick(sheet.getCenter());
       })
-      .fitBounds([[-50, -160], [70, 170]]);
+      .fitBounds([[-50, -160], [70, 170]]).on('moveend', () => this.#mark());
+  }
+
+  /** Draws the marks in view. Beyond a few, those that share a square become one. */
+  async #mark() {
+    const [sheet, scene] = [this.#sheet, this.#scene];
+    if (!sheet || !scene) return;
+    const boxes = scene.crowd || scene.marks.length > LABELS_MAX ? squaresOf(sheet) : undefined;
+    const squares = new Map(boxes?.map((box) => [box.join(), this.#squares.get(box.join())
+      ?? scene.crowd?.markOf(box) ?? Promise.resolve(markIn(scene.marks, box))]));
+    this.#squares = squares;
+    const marks = !boxes ? scene.marks : await Promise.all(squares.values()).catch((error) => {
+      squares.clear();
+      this.#drawn = '';
+      toast(`The map cannot be filled: ${messageOf(error)}`, 'warn');
+      return [];
+    });
+    if (this.#squares !== squares || this.#sheet !== sheet) return;
+    this.#markers?.remove();
+    this.#markers = L.layerGroup(
+      marks.flatMap((mark, i) => (mark ? [markerOf(sheet, scene, mark, boxes?.[i])] : []))).addTo(sheet);
   }
 
   /** @param {Scene} scene */
@@ -186,21 +283,26 @@ export class MapElement extends HTMLElement {
     const drawn = JSON.stringify(scene);
     if (!this.isConnected || drawn === this.#drawn) return;
     this.#drawn = drawn;
+    this.#squares = new Map();
     this.#sheet ??= this.#open();
     const { layers, bounds } = layersOf(scene);
     if (bounds && scene.subject !== this.#subject) {
       this.#subject = scene.subject;
       // Marks leave room for their labels, and keep clear of the inset.
-      this.#sheet.fitBounds(bounds, { animate: false, ...(!scene.area && !scene.circle
-        && { maxZoom: STREET_ZOOM, paddingTopLeft: [80, 115], paddingBottomRight: [80, 45] }) });
+      /** @type {import('/console/lib/leaflet.js').FitBoundsOptions} */
+      const room = scene.crowd ? { padding: [30, 30] } : { paddingTopLeft: [80, 115], paddingBottomRight: [80, 45] };
+      this.#sheet.fitBounds(bounds,
+        { animate: false, ...(!scene.area && !scene.circle && { maxZoom: STREET_ZOOM, ...room }) });
     }
     this.#layers?.remove();
     this.#layers = L.layerGroup(layers).addTo(this.#sheet);
+    this.#mark();
   }
 
   disconnectedCallback() {
     this.#sheet?.remove();
-    [this.#sheet, this.#layers, this.#subject, this.#drawn] = [undefined, undefined, undefined, ''];
+    this.#sheet = this.#layers = this.#markers = this.#subject = undefined;
+    this.#drawn = '';
     this.replaceChildren();
   }
 }

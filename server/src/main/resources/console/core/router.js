@@ -10,6 +10,7 @@
  * @property {string} [tab] its name in the tabs of the section
  * @property {number} [seconds] the longest time between two runs of the view; with 0 only the user causes one
  * @typedef {{text: string, href: string}} Link
+ * @typedef {Link & {isGap?: boolean}} Hit A gap is no result: it says what the search has left out.
  * @typedef {object} Section
  * @property {string} name the first segment of its addresses
  * @property {string} title
@@ -21,9 +22,9 @@
  * @property {string} [alias] an earlier name
  * @property {() => string | undefined} [moved] its address for the current one, if that is another product's
  * @property {() => string} [command] a first request, for an empty system
- * @property {() => Promise<{count: number, more?: boolean, unit: [string, string]}>} [count] for the overview
+ * @property {() => Promise<{count: number, unit: [string, string]}>} [count] for the overview
  * @property {() => Promise<Link[]>} [attention] the things that wait for an operator
- * @property {(id: string) => Promise<(Link | undefined | false)[]>} [search] the objects with an id
+ * @property {(text: string) => Promise<(Hit | undefined | false)[]>} [search] the objects with an id or a name
  */
 
 /** A parameter of the current address; empty if it is missing. @param {string} name */

@@ -18,7 +18,7 @@ const TOAST_MILLIS = 6000;
 const TONES = [
   ['good', /^(succeeded|paid|active|open|delivered|up|leader|won|resolved|captured|checked in|stable)$/],
   ['warn', /^(pending|executing|frozen|paying|refunding|rebalancing|warning|leaving)$/],
-  ['bad', /^(failed|rejected|firing|down|lost|disabled|disputed|critical)$/],
+  ['bad', /^(failed|rejected|firing|down|lost|disabled|disputed|critical|sick)$/],
 ];
 
 /** @param {string} path an SVG path in a square of 24 */
@@ -58,6 +58,12 @@ export const money = (amount, currency = '') => (amount == null ? NONE : `${numb
 export function bytes(count) {
   const power = Math.max(0, Math.min(4, Math.floor(Math.log2(count) / 10)));
   return `${number(count / 1024 ** power, 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
+}
+
+/** @param {number} seconds */
+export function duration(seconds) {
+  if (seconds < 120) return `${number(seconds)} s`;
+  return seconds < 7200 ? `${number(seconds / 60)} min` : `${number(seconds / 3600)} h`;
 }
 
 const DATE = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'medium' });
@@ -118,12 +124,14 @@ export const empty = (text, next) => html`<div class="empty"><p>${text}</p>${nex
 /** @param {string} label @param {Column[]} heads @param {Json[]} rows @param {unknown} [none] shown without rows */
 export function table(label, heads, rows, none = empty('None.')) {
   if (rows.length === 0) return html`${none}`;
-  const style = (/** @type {Column} */ column) => (column.number ? 'number' : nothing);
-  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}><table>
-    <thead><tr>${heads.map((column) => html`<th scope="col" class=${style(column)}>
+  const cell = (/** @type {Column} */ column, /** @type {unknown} */ value) => html`
+    <td class="${column.number ? 'number' : ''} ${value == null ? 'none' : ''}"
+      data-label=${column.label || nothing}>${value ?? NONE}</td>`;
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${label}>
+    <table class=${heads.length > 3 ? 'records' : nothing}>
+    <thead><tr>${heads.map((column) => html`<th scope="col" class=${column.number ? 'number' : nothing}>
       ${column.label || html`<span class="unseen">Actions</span>`}</th>`)}</tr></thead>
-    <tbody>${rows.map((row) => html`<tr>${heads.map((column) => html`
-      <td class=${style(column)}>${column.cell(row) ?? NONE}</td>`)}</tr>`)}</tbody>
+    <tbody>${rows.map((row) => html`<tr>${heads.map((column) => cell(column, column.cell(row)))}</tr>`)}</tbody>
   </table></div>`;
 }
 

@@ -1,5 +1,6 @@
 /** The section Alerts, and its badge in the top bar. */
 import { find, get, withQuery } from '../core/api.js';
+import { begins } from '../core/list.js';
 import { query } from '../core/router.js';
 import { may } from '../core/session.js';
 import { empty, html, nothing, number, sectionHeading } from '../core/ui.js';
@@ -19,7 +20,7 @@ const NAMED_MAX = 3;
 const firing = { count: 0, dueAt: 0 };
 
 /** The alerts that are neither silenced nor inhibited. @returns {Promise<Json[]>} */
-async function readFiring() {
+export async function readFiring() {
   const all = await get('/api/v2/alerts', { silenced: false, inhibited: false });
   firing.count = all.length;
   return all;
@@ -91,8 +92,9 @@ export const alerts = {
   async search(text) {
     const [{ alerts: all, rules }, found] = await Promise.all([readAlerts(), find(silencePath(text))]);
     return [
-      ...rules.filter((rule) => rule.name === text).map((rule) => ({ text: `Rule ${text}`, href: ruleAddress(rule) })),
-      ...all.filter((alert) => alert.fingerprint === text || (!alert.rule && nameOf(alert) === text))
+      ...rules.filter((rule) => begins(rule.name, text))
+        .map((rule) => ({ text: `Rule ${rule.name}`, href: ruleAddress(rule) })),
+      ...all.filter((alert) => alert.fingerprint === text || (!alert.rule && begins(nameOf(alert), text)))
         .map((alert) => ({ text: `Alert ${nameOf(alert)}`, href: alertAddress(alert) })),
       found && { text: `Silence ${text}`, href: silenceAddress(text) },
     ];

@@ -43,7 +43,9 @@ function partitions(state, info) {
       label: `Node ${name}`,
       cell(/** @type {Json} */ row) {
         if (!row.replicas.includes(name)) return undefined;
-        return badge(up ? (row.leader === name ? 'leader' : 'follower') : 'down');
+        if (!up) return badge('down');
+        if (row.missing.includes(name)) return badge('sick');
+        return badge(row.leader === name ? 'leader' : 'follower');
       },
     })),
     { label: 'Position here', number: true, cell: (row) => id(own(info.partitions, row)?.position) },
@@ -57,6 +59,8 @@ async function nodesPage() {
   const count = (/** @type {(row: Json) => boolean} */ test) => state.partitions.filter(test).length;
   return html`${sectionHeading(cluster, operations(state))}
   ${state.rebalancing ? notice(`A rebalance is running: ${counted(state.moves.length, 'move')} left.`, 'warn') : ''}
+  ${info.partitions.map((/** @type {Json} */ row) => row.failure
+    && notice(`This node's replica of partition ${row.partition} has failed: ${row.failure}`, 'bad'))}
   ${card('Nodes', table('Nodes', [
     { label: 'Node', cell: (node) => `${node.name}${node.name === info.node_id ? ' (this one)' : ''}` },
     { label: 'Status', cell: (node) => badge(node.leaving ? 'leaving' : (node.up ? 'up' : 'down')) },
@@ -132,6 +136,10 @@ async function attention() {
     (one) => (one ? [{ text: one, href: `/console/cluster${page}` }] : []));
   return [
     ...say(state.nodes, (node) => !node.up && `Node ${node.name} is down`),
+    ...say(state.nodes, ({ name, up }) => {
+      const sick = state.partitions.filter((/** @type {Json} */ row) => row.missing.includes(name));
+      return up && sick.length > 0 && `Node ${name} has ${counted(sick.length, 'sick replica')}`;
+    }),
     ...say(state.partitions, (row) => !row.leader && `Partition ${row.partition} has no leader`),
     ...say(info.partitions, (row) => row.failure && `Partition ${row.partition} has failed: ${row.failure}`),
     ...say(ticks.at(-1)?.replicas ?? [], (row) => row.lag_micros > LAG_MICROS

@@ -1,7 +1,7 @@
 /** Users, their friendships and their locations. */
 import { Problem, curl, find, get, getToEdit, send, url } from '../core/api.js';
 import { action, filters, invalid } from '../core/forms.js';
-import { count, list } from '../core/list.js';
+import { begins, hits, list } from '../core/list.js';
 import { distance, map, pointFields, pointOf } from '../core/map.js';
 import { query } from '../core/router.js';
 import {
@@ -183,9 +183,13 @@ export const friends = {
   // Locations are no events, so nothing else tells the page that a friend has moved.
   pages: [{ path: '', view: listing }, { path: ':user', view: detail, seconds: 2 }],
   command: () => curl('PUT', '/v1/users/ann', { name: 'Ann' }),
-  count: () => count('/v1/users', 'users', ['user', 'users']),
-  async search(user) {
-    const isKnown = await find(path(user)) || (await find(`${path(user)}/friends`, { limit: 1 }))?.friendships.length;
-    return [Boolean(isKnown) && { text: `User ${user}`, href: address(user) }];
+  count: async () => ({ count: (await get('/v1/user-count')).count, unit: ['user', 'users'] }),
+  async search(text) {
+    const users = { path: '/v1/users', member: 'users', href: url`/console/friends?prefix=${text}`,
+      hit: (/** @type {Json} */ one) => ({ text: `User ${one.user_id}, ${one.name}`, href: address(one.user_id) }) };
+    const [byId, byName, friendships] = await Promise.all([hits({ ...users, parameters: { prefix: text } }),
+      hits({ ...users, href: '/console/friends', matches: (one) => begins(`${one.user_id} ${one.name}`, text) }),
+      find(`${path(text)}/friends`, { limit: 1 })]);
+    return [...byId, ...byName, friendships?.friendships.length > 0 && { text: `User ${text}`, href: address(text) }];
   },
 };

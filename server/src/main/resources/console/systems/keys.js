@@ -1,7 +1,7 @@
 /** API keys and the audit trail. */
 import { find, get, send, url } from '../core/api.js';
-import { action, words } from '../core/forms.js';
-import { list } from '../core/list.js';
+import { action, invalid } from '../core/forms.js';
+import { begins, hits, list } from '../core/list.js';
 import { may, session } from '../core/session.js';
 import {
   badge, card, code, empty, facts, heading, html, id, link, notice, sectionHeading, source, time,
@@ -13,17 +13,52 @@ const path = (/** @type {string} */ name) => url`/v1/keys/${name}`;
 const address = (/** @type {string} */ name) => url`/console/keys/${name}`;
 const status = (/** @type {Json} */ key) => badge(Date.parse(key.expires_at) <= Date.now() ? 'expired' : 'active');
 
+/** The systems of grants, by their names there; the first stands for all. */
+const SYSTEMS = {
+  '': 'All systems', wallet: 'Wallet', payments: 'Payments', hotel: 'Hotels', leaderboards: 'Leaderboards',
+  friends: 'Friends', places: 'Places', queue: 'Queue', metrics: 'Metrics', alerts: 'Alerts', webhooks: 'Webhooks',
+  users: 'Users', keys: 'Keys',
+};
+const PREFIXED = /** @type {const} */ (['wallet', 'hotel', 'leaderboards', 'queue']);
+const ACTIONS = ['read', 'write', 'operate'];
+
+/** @type {import('../core/forms.js').Field} */
+const GRANTS = {
+  name: 'grants', label: 'Grants', hint: 'Each action stands alone: write does not include read.',
+  group: {
+    markup: html`<table class="grants">
+      <thead><tr><th scope="col">System</th>${ACTIONS.map((one) => html`<th scope="col">${one}</th>`)}</tr></thead>
+      <tbody>${Object.entries(SYSTEMS).map(([system, title]) => html`<tr><th scope="row">${title}</th>
+        ${ACTIONS.map((one) => html`<td><input type="checkbox" name="grant" value=${system ? `${system}:${one}` : one}
+          aria-label="${title}: ${one}"></td>`)}</tr>`)}</tbody></table>
+      <label class="row"><input type="checkbox" name="grant" value="score">Report scores, and nothing else</label>
+      <details><summary>Limit a system to some names</summary><div class="stack">${PREFIXED.map((system) => html`
+        <label class="field">${SYSTEMS[system]}: names begin with<input name="prefix-${system}" autocomplete="off">
+        </label>`)}</div></details>`,
+    read(form) {
+      const inputs = [...form.querySelectorAll('input')];
+      const chosen = inputs.filter((one) => one.name === 'grant' && one.checked).map((one) => one.value);
+      const prefix = (/** @type {string} */ system) => (
+        inputs.find((one) => one.name === `prefix-${system}`)?.value.trim());
+      const idle = PREFIXED.find((system) => prefix(system) && (chosen.some((grant) => ACTIONS.includes(grant))
+        || !chosen.some((grant) => grant.startsWith(`${system}:`))));
+      if (idle) throw invalid('grants', `To limit ${SYSTEMS[idle]}, choose its own actions, and none of All systems.`);
+      if (chosen.length === 0) throw invalid('grants', 'Choose at least one grant.');
+      return chosen.map((grant) => [grant, prefix(grant.split(':')[0])].filter(Boolean).join(':'));
+    },
+  },
+};
+
 const create = () => action({
   label: 'Create key', grant: 'keys:write', style: 'primary',
   fields: [
     { name: 'name', label: 'Name' },
-    { name: 'grants', label: 'Grants',
-      hint: 'Such as wallet:read, queue:write:logs-, or the scopes read, write, operate' },
+    GRANTS,
     { name: 'expires_at', label: 'Expires', type: 'datetime-local', optional: true },
     ...(may('cluster:operate') ? [{ name: 'tenant', label: 'Tenant', type: 'number', optional: true }] : []),
   ],
   async run(values) {
-    const key = await send('POST', '/v1/keys', { ...values, grants: words(values.grants) });
+    const key = await send('POST', '/v1/keys', values);
     return { show: html`<p>Copy the key now. The node keeps only its hash.</p>${code(key.key)}
       ${key.warning && notice(key.warning, 'warn')}` };
   },
@@ -91,8 +126,10 @@ export const keys = {
     { path: 'audit', tab: 'Audit trail', view: trail },
     { path: ':name', view: detail },
   ],
-  async search(name) {
-    const key = await find(path(name));
-    return [key && { text: `Key ${key.name}`, href: address(name) }];
+  async search(text) {
+    const hit = (/** @type {Json} */ key) => ({ text: `Key ${key.name}`, href: address(key.key_id) });
+    const found = await find(path(text));
+    return [found && hit(found), ...await hits(
+      { path: '/v1/keys', member: 'keys', matches: (key) => begins(key.name, text), hit, href: '/console/keys' })];
   },
 };

@@ -1,7 +1,7 @@
 /** Leaderboards, their seasons and their players. */
 import { curl, find, get, getToEdit, send, url, withQuery } from '../core/api.js';
 import { action, filters, invalid } from '../core/forms.js';
-import { count, list } from '../core/list.js';
+import { begins, count, hits, list } from '../core/list.js';
 import { query } from '../core/router.js';
 import { may, readPrefix } from '../core/session.js';
 import {
@@ -228,6 +228,10 @@ export const leaderboards = {
   command: () => curl('POST', ALL, { id: 'chess' }),
   count: () => count(withQuery(ALL, { prefix: readPrefix('leaderboards') }),
     'leaderboards', ['leaderboard', 'leaderboards']),
-  search: async (name) => [await find(`${path(name)}/settings`)
-    && { text: `Leaderboard ${name}`, href: address(name) }],
+  async search(text) {
+    const hit = (/** @type {Json} */ board) => ({ text: `Leaderboard ${board.id}`, href: address(board.id) });
+    return [await find(`${path(text)}/settings`) && hit({ id: text }), ...await hits({
+      path: ALL, member: 'leaderboards', parameters: { prefix: readPrefix('leaderboards') }, hit,
+      matches: (board) => begins(board.id, text), href: '/console/leaderboards' })];
+  },
 };

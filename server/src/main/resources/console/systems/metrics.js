@@ -7,7 +7,7 @@ import { explore, names, nodeHistory } from './metrics/explore.js';
 import { queryAddress } from './metrics/parts.js';
 import { addJob, isDown, jobAddress, jobDetail, jobList, jobPath, targetList, targets } from './metrics/scraping.js';
 
-const COUNTED = 100;
+const HITS_MAX = 8;
 
 /** @param {() => Promise<unknown>} content @param {() => unknown} [actions] */
 const tab = (content, actions) => async () => html`${sectionHeading(metrics, actions?.())}${await content()}`;
@@ -30,8 +30,8 @@ export const metrics = {
     { targets: [location.host], ...location.protocol === 'https:' && { scheme: 'https' } }),
   async count() {
     // A node has its own metrics from the start; with them it would never look empty.
-    const { data, warnings } = await names('{__name__=~".+", job!="windlass"}', COUNTED);
-    return { count: data.length, more: Boolean(warnings), unit: ['metric', 'metrics'] };
+    const { data } = await names('{__name__=~".+", job!="windlass"}', 0);
+    return { count: data.length, unit: ['metric', 'metrics'] };
   },
   async attention() {
     const { activeTargets, discoveryErrors } = await targets();
@@ -43,9 +43,13 @@ export const metrics = {
       ...discoveryErrors.length > 0 ? [{ text: 'Target discovery fails', href: '/console/metrics/targets' }] : [],
     ];
   },
-  search: async (name) => [
-    (await names(`{__name__=${JSON.stringify(name)}}`)).data.length > 0
-      && { text: `Metric ${name}`, href: queryAddress(selector(name)) },
-    await find(jobPath(name)) && { text: `Scrape job ${name}`, href: jobAddress(name) },
-  ],
+  async search(text) {
+    const { data, warnings } = /^[\w:]+$/.test(text) ? await names(`{__name__=~"${text}.*"}`, HITS_MAX)
+      : await names(`{__name__=${JSON.stringify(text)}}`);
+    return [
+      ...data.map((/** @type {string} */ name) => ({ text: `Metric ${name}`, href: queryAddress(selector(name)) })),
+      warnings && { text: 'More metrics may match.', href: '/console/metrics', isGap: true },
+      await find(jobPath(text)) && { text: `Scrape job ${text}`, href: jobAddress(text) },
+    ];
+  },
 };

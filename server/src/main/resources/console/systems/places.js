@@ -1,7 +1,7 @@
 /** Businesses, and searches on a map. */
 import { curl, find, get, getToEdit, send, url, withQuery } from '../core/api.js';
 import { action, filters, invalid, words } from '../core/forms.js';
-import { count, list } from '../core/list.js';
+import { hits, list } from '../core/list.js';
 import { MapElement, distance, map, pointFields, pointOf } from '../core/map.js';
 import { go, here, query } from '../core/router.js';
 import {
@@ -12,7 +12,9 @@ import {
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/map.js').Point} Point */
 
 const ALL = '/v1/businesses';
-const MARKS_MAX = 1000;
+const WITHIN = '/v1/search/within';
+const WORLD = '-180,-90,180,90';
+const MARKS_MAX = 200;
 const RADIUS = { usual: 1000, max: 20_000 };
 
 /** @type {import('../core/ui.js').Column} */
@@ -113,41 +115,57 @@ async function detail({ name }) {
   ${source(path(name), business)}`;
 }
 
-/** The request that the address stands for: a circle, a rectangle, or all businesses. */
+const filtersOf = () => ({ name: query('name'), category: query('category'), open_now: query('open_now') });
+
+/** The request that the address stands for: a circle, a rectangle, or the world. */
 function searchOf() {
-  const common = { name: query('name'), category: query('category') };
-  const inArea = { ...common, with_opening: true, open_now: query('open_now'), index: query('index') };
+  const inArea = { ...filtersOf(), with_opening: true, index: query('index') };
   if (query('near')) {
     const [latitude, longitude] = words(query('near'));
     const radius = query('radius') || RADIUS.usual;
     return { path: '/v1/search/nearby', parameters: { ...inArea, latitude, longitude, radius },
       circle: { at: /** @type {Point} */ ([Number(latitude), Number(longitude)]), metres: Number(radius) } };
   }
-  if (!query('bbox') && !query('open_now') && !query('index')) return { path: ALL, parameters: common };
   const area = /** @type {import('../core/map.js').Box} */ (query('bbox').split(',').map(Number));
-  return { path: '/v1/search/within', parameters: { ...inArea, bbox: query('bbox') || '-180,-90,180,90' },
+  return { path: WITHIN, parameters: { ...inArea, bbox: query('bbox') || WORLD },
     area: query('bbox') ? area : undefined };
 }
 
 /** @param {Record<string, string>} where */
 const searchAt = (where) => go(here({ near: '', radius: '', bbox: '', businesses_cursor: '', ...where }));
 
+/** The number of matches in a box, at the one nearest to its middle. @param {import('../core/map.js').Box} box */
+async function crowdIn(box) {
+  const { total, businesses: [first] } = await get(WITHIN,
+    { ...filtersOf(), bbox: box.map((degrees) => degrees.toFixed(7)).join(), limit: 1 });
+  return first && { ...markOf(first), count: total };
+}
+
+/** The matches furthest to the south, north, west and east of one. @param {Json} business */
+async function outermost({ longitude }) {
+  const turned = (/** @type {number} */ degrees) => Math.round(longitude + degrees + 540) % 360 - 180;
+  return (await Promise.all([[-90, 0], [90, 0], [0, turned(-90)], [0, turned(90)]].map(([lat, lng]) => (
+    get('/v1/search/nearest', { ...filtersOf(), latitude: lat, longitude: lng, k: 1 })))))
+    .flatMap((answer) => answer.businesses);
+}
+
 /** @param {ReturnType<typeof searchOf>} search @param {Json} found undefined if the node has refused the search */
-function mapCard({ circle, area, parameters }, found) {
-  const businesses = found?.businesses ?? [];
+async function mapCard({ circle, area, parameters }, found) {
+  const crowd = found?.next_cursor ? { total: found.total, markOf: crowdIn } : undefined;
+  const businesses = crowd && !circle && !area ? await outermost(found.businesses[0]) : found?.businesses ?? [];
   const cells = found?.explain?.cells.map((/** @type {Json} */ cell) => (
     { box: [cell.west, cell.south, cell.east, cell.north], isRead: cell.read }));
   const inView = () => {
     const shown = document.querySelector('w-map');
     if (shown instanceof MapElement) searchAt({ bbox: shown.visible });
   };
-  return card('Map', html`${map(`Map with ${counted(businesses.length, 'business', 'businesses')}`, {
-    subject: JSON.stringify(circle ?? area ?? parameters), marks: businesses.map(markOf), cells,
+  return card('Map', html`${map(`Map with ${counted(found?.total ?? 0, 'business', 'businesses')}`, {
+    subject: JSON.stringify(circle ?? area ?? parameters), marks: businesses.map(markOf), crowd, cells,
     ...(found && { circle, area }),
     onPick: (at, metres) => searchAt({ near: at.join(),
       radius: query('radius') || String(Math.max(1, Math.min(RADIUS.max, Number((metres / 3).toPrecision(1))))) }),
   })}<p class="quiet">Click the map, or press Enter on it, to search around a point.
-    ${found?.next_cursor && `It shows the first ${number(MARKS_MAX)} businesses.`}
+    ${crowd && (circle || area) ? 'The markers also count the matches outside of the dashed line.' : ''}
     ${cells && `The search visited ${counted(found.explain.cells_visited, 'cell')} and tested ${
     counted(found.explain.points_tested, 'business', 'businesses')}.`}</p>`,
   html`<button type="button" class="small" @click=${inView}>Search this area</button>`);
@@ -155,7 +173,7 @@ function mapCard({ circle, area, parameters }, found) {
 
 async function listing() {
   const search = searchOf();
-  const isSearch = search.path !== ALL;
+  const isSearch = search.circle || search.area || Object.values(filtersOf()).some(Boolean);
   const found = await find(search.path, { ...search.parameters, limit: MARKS_MAX, explain: query('index') && true });
   const categories = new Set(found?.businesses.flatMap((/** @type {Json} */ one) => one.category ?? []));
   return html`${sectionHeading(places, create(found && search.circle?.at))}
@@ -167,19 +185,20 @@ async function listing() {
     { name: 'open_now', label: 'Open', options: [['', 'any time'], ['true', 'now']] },
     { name: 'index', label: 'Index cells', options: [['', 'hidden'], 'quadtree', 'geohash'] },
   ], 'Search'))}
-  ${columns(await list({
-    title: isSearch && found ? `${number(found.total)} found` : 'Businesses',
+  ${columns(await mapCard(search, found), await list({
+    title: isSearch && found ? `${number(found.total)} found` : counted(found?.total, 'business', 'businesses'),
     path: search.path, member: 'businesses', parameters: search.parameters,
     actions: location.search ? link('/console/places', 'Show all') : nothing,
     none: location.search ? empty('Nothing matches.')
       : empty(html`No businesses yet. Add one, or ${link('/docs/places#import', 'import a file')}.`),
     columns: [
-      { label: 'Name', cell: (row) => link(address(row.business_id), row.name) },
+      { label: 'Name', cell: (row) => html`${link(address(row.business_id), row.name)}
+        <p class="quiet">${row.address}</p>` },
       { label: 'Category', cell: (row) => row.category },
-      isSearch ? { label: 'Now', cell: (row) => opening(row.opening) } : { label: 'Hours', cell: (row) => row.hours },
+      { label: 'Now', cell: (row) => opening(row.opening) },
       ...(search.circle ? [DISTANCE] : []),
     ],
-  }), mapCard(search, found))}`;
+  }))}`;
 }
 
 /** @type {import('../core/router.js').Section} */
@@ -189,9 +208,13 @@ export const places = {
   purpose: 'Businesses with opening hours, found by distance, name and category.',
   pages: [{ path: '', view: listing }, { path: ':name', view: detail }],
   command: () => curl('POST', ALL, { name: 'Kiosk', latitude: 48.2, longitude: 16.37 }),
-  count: () => count(ALL, 'businesses', ['business', 'businesses']),
-  async search(name) {
-    const business = await find(path(name));
-    return [business && { text: `Business ${business.name}`, href: address(name) }];
+  count: async () => (
+    { count: (await get(WITHIN, { bbox: WORLD, limit: 1 })).total, unit: ['business', 'businesses'] }),
+  async search(text) {
+    const hit = (/** @type {Json} */ one) => (
+      { text: [`Business ${one.name}`, one.address].filter(Boolean).join(', '), href: address(one.business_id) });
+    const [business, named] = await Promise.all([find(path(text)), hits({ path: ALL, member: 'businesses',
+      parameters: { name: text }, hit, href: url`/console/places?name=${text}` })]);
+    return [business?.business_id && hit(business), ...named];
   },
 };

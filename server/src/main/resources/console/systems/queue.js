@@ -1,6 +1,6 @@
 /** The message queue. Its pages only read: none polls for a consumer group. */
-import { curl, find, get } from '../core/api.js';
-import { count } from '../core/list.js';
+import { curl, find } from '../core/api.js';
+import { all, begins, count, hits } from '../core/list.js';
 import { readPrefix } from '../core/session.js';
 import { html, notice, sectionHeading } from '../core/ui.js';
 import { groupPage, groupPath, topicPage, topicPath } from './queue/addresses.js';
@@ -16,10 +16,20 @@ const listing = (list) => async () => html`${sectionHeading(queue, create())}${r
   : await list()}`;
 
 async function attention() {
-  const { topics } = await get('/v1/topics');
+  const topics = await all('/v1/topics', 'topics');
   return (await Promise.all(topics.map(async (/** @type {Json} */ { topic }) => (await hasDeadLetters(topic)
     ? [{ text: `The topic ${topic} has dead letters`, href: `${topicPage(topic)}/dead-letters` }] : [])))).flat();
 }
+
+/** @param {string} text */
+const search = async (text) => (await Promise.all([
+  find(topicPath(text)).then((found) => found && { text: `Topic ${text}`, href: topicPage(text) }),
+  find(groupPath(text)).then((found) => found && { text: `Consumer group ${text}`, href: groupPage(text) }),
+  hits({ path: '/v1/topics', member: 'topics', matches: ({ topic }) => begins(topic, text), href: '/console/queue',
+    hit: ({ topic }) => ({ text: `Topic ${topic}`, href: topicPage(topic) }) }),
+  hits({ path: '/v1/groups', member: 'groups', matches: ({ group }) => begins(group, text),
+    href: '/console/queue/groups', hit: ({ group }) => ({ text: `Consumer group ${group}`, href: groupPage(group) }) }),
+])).flat();
 
 /** @type {import('../core/router.js').Section} */
 export const queue = {
@@ -36,8 +46,5 @@ export const queue = {
   command: () => curl('PUT', '/v1/topics/orders', { partitions: 4 }),
   count: () => count('/v1/topics', 'topics', ['topic', 'topics']),
   attention,
-  search: async (name) => [
-    await find(topicPath(name)) && { text: `Topic ${name}`, href: topicPage(name) },
-    await find(groupPath(name)) && { text: `Consumer group ${name}`, href: groupPage(name) },
-  ],
+  search,
 };

@@ -1,18 +1,23 @@
 /** Webhooks and their deliveries. */
 import { find, get, getToEdit, send, url } from '../core/api.js';
 import { action, invalid, words } from '../core/forms.js';
-import { list } from '../core/list.js';
+import { begins, hits, list } from '../core/list.js';
 import {
-  badge, card, code, empty, facts, heading, html, id, link, sectionHeading, source, time,
+  badge, card, code, duration, empty, facts, heading, html, id, link, number, sectionHeading, source, time,
 } from '../core/ui.js';
 
 /** @typedef {import('../core/api.js').Json} Json */
+
+const LATE_SECONDS = 300;
 
 const path = (/** @type {string} */ name) => url`/v1/webhooks/${name}`;
 const address = (/** @type {string} */ name) => url`/console/webhooks/${name}`;
 const status = (/** @type {Json} */ webhook) => badge(webhook.disabled ? 'disabled' : 'active');
 const secret = (/** @type {Json} */ answer) => html`
   <p>Copy the signing secret now. The node does not show it again.</p>${code(answer.secret)}`;
+
+/** A webhook with its lag and failures. @param {Json} webhook */
+export const withProgress = async (webhook) => ({ ...webhook, ...await get(`${path(webhook.webhook_id)}/status`) });
 
 /** @param {Json} [webhook] @returns {import('../core/forms.js').Field[]} */
 const fields = (webhook) => [
@@ -64,7 +69,8 @@ async function detail({ name }) {
     parents: [{ text: 'Webhooks', href: '/console/webhooks' }], actions: changes(name, webhook, headers) })}
   ${card('Subscription', facts({
     URL: id(webhook.url), Events: id(webhook.events.join(', ')), Position: id(progress.position),
-    Lag: `${progress.lag_seconds} s`, Failed: `${progress.failed}`, Warnings: progress.warnings.join(' ') || 'None',
+    Lag: duration(progress.lag_seconds), Delivered: number(progress.delivered), Failed: number(progress.failed),
+    'Last error': progress.last_error, Warnings: progress.warnings.join(' ') || 'None',
   }))}
   ${await list({
     title: 'Deliveries', path: `${path(name)}/deliveries`, member: 'deliveries', parameters: { limit: undefined },
@@ -82,11 +88,13 @@ async function detail({ name }) {
 }
 
 const listing = async () => html`${sectionHeading(webhooks, create())}${await list({
-  path: '/v1/webhooks', member: 'webhooks', parameters: { limit: undefined },
+  path: '/v1/webhooks', member: 'webhooks', parameters: { limit: undefined }, extend: withProgress,
   none: empty('No webhooks yet. Add one to get payments, transfers or alerts at your URL.'),
   columns: [
     { label: 'Name', cell: (row) => link(address(row.webhook_id), row.webhook_id) },
     { label: 'Status', cell: status },
+    { label: 'Lag', number: true, cell: (row) => duration(row.lag_seconds) },
+    { label: 'Failed', number: true, cell: (row) => number(row.failed) },
     { label: 'URL', cell: (row) => id(row.url) },
     { label: 'Events', cell: (row) => row.events.join(', ') },
   ],
@@ -96,8 +104,9 @@ const listing = async () => html`${sectionHeading(webhooks, create())}${await li
 async function trouble({ webhook_id: name, disabled }) {
   if (disabled) return [{ text: `The webhook ${name} is disabled`, href: address(name) }];
   const progress = await get(`${path(name)}/status`);
-  return progress.consecutive_failures > 0
-    ? [{ text: `The webhook ${name} is failing: ${progress.last_error}`, href: address(name) }] : [];
+  const state = progress.consecutive_failures > 0 ? `is failing: ${progress.last_error}`
+    : progress.lag_seconds > LATE_SECONDS && `lags by ${duration(progress.lag_seconds)}`;
+  return state ? [{ text: `The webhook ${name} ${state}`, href: address(name) }] : [];
 }
 
 /** @type {import('../core/router.js').Section} */
@@ -107,5 +116,9 @@ export const webhooks = {
   purpose: 'Signed messages to your programs when something happens.',
   pages: [{ path: '', view: listing }, { path: ':name', view: detail }],
   attention: async () => (await Promise.all((await get('/v1/webhooks')).webhooks.map(trouble))).flat(),
-  search: async (name) => [await find(path(name)) && { text: `Webhook ${name}`, href: address(name) }],
+  search: (text) => hits({
+    path: '/v1/webhooks', member: 'webhooks', parameters: { limit: undefined }, href: '/console/webhooks',
+    matches: (one) => begins(one.webhook_id, text),
+    hit: (one) => ({ text: `Webhook ${one.webhook_id}`, href: address(one.webhook_id) }),
+  }),
 };

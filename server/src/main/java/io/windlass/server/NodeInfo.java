@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.server.config.MapTiles;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.console.Console;
@@ -37,6 +38,7 @@ final class NodeInfo implements NodeStatus {
     private final ClusterAdmin cluster;
     private final NodeBudget budget;
     private final LiveFigures figures;
+    private final Optional<MapTiles> tiles;
     private volatile int binaryPort;
 
     NodeInfo(
@@ -49,6 +51,7 @@ final class NodeInfo implements NodeStatus {
             Callers callers,
             NodeBudget budget) {
         this.budget = budget;
+        this.tiles = config.tiles();
         this.partitions = partitions;
         this.data = data;
         this.nodeId = config.peers().node();
@@ -93,6 +96,10 @@ final class NodeInfo implements NodeStatus {
             out.object("limits", limits);
             out.object("usage", this::usage);
             budget.write(out);
+            tiles.ifPresent(one -> out.object("map_tiles", map -> {
+                map.text("url", one.template());
+                map.text("attribution", one.attribution());
+            }));
         };
     }
 
@@ -112,6 +119,11 @@ final class NodeInfo implements NodeStatus {
     @Override
     public Optional<Asset> console(List<String> path) {
         return Console.asset(path);
+    }
+
+    @Override
+    public Optional<String> tileOrigin() {
+        return tiles.map(MapTiles::origin);
     }
 
     @Override

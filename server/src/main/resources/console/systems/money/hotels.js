@@ -1,7 +1,7 @@
 /** The section of hotels. */
 import { curl, find, get, send, url, withQuery } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { count, list } from '../../core/list.js';
+import { begins, count, hits, list } from '../../core/list.js';
 import { go, query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import { card, counted, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
@@ -33,9 +33,11 @@ async function listing() {
     path: '/v1/hotels', member: 'hotels',
     filters: [{ name: 'prefix', label: 'Id begins with', value: readPrefix('hotel') }],
     none: empty('No hotels yet. Add one, then its room types.'),
+    extend: async (row) => (await find('/v1/arrivals', { prefix: row.hotel_id, limit: 1 }))?.hotels[0],
     columns: [
       { label: 'Hotel', cell: (row) => link(page.hotel(row.hotel_id), row.name) },
       { label: 'Id', cell: (row) => id(row.hotel_id) },
+      { label: 'Arrivals today', number: true, cell: (row) => row.arrivals },
       { label: 'Currency', cell: (row) => row.currency },
       { label: 'Time zone', cell: (row) => row.time_zone },
       { label: 'Overbooking', number: true, cell: (row) => `${row.overbooking_percent} %` },
@@ -60,11 +62,20 @@ async function attention() {
     : [{ text: `${counted(stuck.length, 'reservation')} with a stuck refund`, href: '/console/hotels/reservations' }];
 }
 
-/** @param {string} name */
-async function search(name) {
-  const [hotel, stay] = await Promise.all([find(url`/v1/hotels/${name}`), find(url`/v1/reservations/${name}`)]);
-  return [hotel && { text: `Hotel ${hotel.name}`, href: page.hotel(name) },
-    stay && { text: `Reservation of ${stay.guest.name}`, href: page.reservation(name) }];
+/** @param {string} text */
+async function search(text) {
+  const hotel = (/** @type {Json} */ one) => ({ text: `Hotel ${one.name}`, href: page.hotel(one.hotel_id) });
+  const stay = (/** @type {Json} */ one) => ({ href: page.reservation(one.reservation_id),
+    text: `Reservation of ${one.guest.name} at ${one.hotel_id}, from ${one.check_in}` });
+  const stays = { path: '/v1/reservations', member: 'reservations', hit: stay, href: '/console/hotels/reservations' };
+  return (await Promise.all([
+    find(url`/v1/hotels/${text}`).then((found) => found && hotel(found)),
+    find(url`/v1/reservations/${text}`).then((found) => found?.guest && stay(found)),
+    hits({ path: '/v1/hotels', member: 'hotels', parameters: { prefix: readPrefix('hotel') }, hit: hotel,
+      matches: (one) => begins(`${one.hotel_id} ${one.name}`, text), href: '/console/hotels' }),
+    hits(/.@.+\../.test(text) ? { ...stays, parameters: { email: text }, href: withQuery(stays.href, { email: text }) }
+      : { ...stays, matches: ({ guest }) => begins(`${guest.name} ${guest.email ?? ''}`, text) }),
+  ])).flat();
 }
 
 /** @type {import('../../core/router.js').Section} */

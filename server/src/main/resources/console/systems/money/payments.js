@@ -1,7 +1,7 @@
 /** The section of payments, with its lists of refunds, disputes and stuck work. */
 import { curl, find, get, send, url } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
-import { count, list } from '../../core/list.js';
+import { begins, count, hits, list } from '../../core/list.js';
 import { card, counted, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
 import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
 import { TEST_CARD, disputeBadge, paymentBadge, paymentPage, retry } from './payment.js';
@@ -113,8 +113,9 @@ const tab = (content) => async () => {
 };
 
 async function attention() {
-  const [stuck, open, mismatches] = await Promise.all([
-    stuckWork(), get('/v1/disputes', { status: 'OPEN', limit: NAMED }), unresolved()]);
+  const [stuck, open, mismatches, entries] = await Promise.all([
+    stuckWork(), get('/v1/disputes', { status: 'OPEN', limit: NAMED }), unresolved(),
+    get('/v1/psp/entries', { status: 'OPEN', limit: 1 })]);
   return [
     ...stuck.length > 0
       ? [{ text: `Stuck work: ${counted(stuck.length, 'item')}`, href: '/console/payments/stuck' }] : [],
@@ -122,6 +123,8 @@ async function attention() {
       text: `${money(one.amount, one.currency)} of the payment ${one.payment_id} is disputed` })),
     ...open.next_cursor ? [{ text: 'More disputes are open', href: '/console/payments/disputes?status=OPEN' }] : [],
     ...mismatches,
+    ...entries.entries.length > 0 ? [{ href: '/console/payments/entries?status=OPEN',
+      text: 'The provider has open entries, whose money belongs to no order or seller' }] : [],
   ];
 }
 
@@ -132,6 +135,19 @@ const KINDS = [
   ['Payout', (found) => page.seller(found.seller_id)],
   ['Reconciliation', (found) => page.reconciliation(found.reconciliation_id)],
 ];
+
+/** @param {string} text */
+const search = async (text) => (await Promise.all([
+  ...KINDS.map(async ([kind, address]) => {
+    const found = await find(url`/v1/${kind.toLowerCase()}s/${text}`);
+    return found && { text: `${kind} ${text}`, href: address(found) };
+  }),
+  find(url`/v1/orders/${text}/payment`).then((found) => found && { href: page.payment(found.payment_id),
+    text: `Order ${text}, in a payment of ${money(found.amount, found.currency)} by ${found.buyer}` }),
+  hits({ path: '/v1/sellers', member: 'sellers', href: '/console/payments/sellers',
+    matches: (one) => begins(`${one.seller_id} ${one.name}`, text),
+    hit: (one) => ({ text: `Seller ${one.name}`, href: page.seller(one.seller_id) }) }),
+])).flat();
 
 /** @type {import('../../core/router.js').Section} */
 export const payments = {
@@ -152,10 +168,7 @@ export const payments = {
     { path: 'reconciliations/:name', view: reconciliationPage },
   ],
   command: () => curl('PUT', '/v1/sellers/s1', { name: 'Books', currency: 'USD' }),
-  count: () => count('/v1/payments', 'payments', ['payment', 'payments']),
+  count: () => count('/v1/sellers', 'sellers', ['seller', 'sellers']),
   attention,
-  search: (name) => Promise.all(KINDS.map(async ([kind, address]) => {
-    const found = await find(url`/v1/${kind.toLowerCase()}s/${name}`);
-    return found && { text: `${kind} ${name}`, href: address(found) };
-  })),
+  search,
 };

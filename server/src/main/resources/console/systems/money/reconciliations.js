@@ -70,7 +70,7 @@ export const entryList = () => list({
   columns: [{ label: 'Entry', cell: (row) => id(row.entry_id) }, amountColumn('Amount'), STATUS,
     { label: 'Reference', cell: (row) => row.reference }, { label: 'Reason', cell: (row) => row.reason },
     { label: 'Created', cell: (row) => time(row.created_at) },
-    { label: 'Action', cell: (row) => (row.status === 'OPEN' ? assign(row) : nothing) }],
+    { label: '', cell: (row) => (row.status === 'OPEN' ? assign(row) : nothing) }],
 });
 
 /** @param {string} name @param {Json} mismatch */

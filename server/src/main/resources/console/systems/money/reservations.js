@@ -4,7 +4,9 @@ import { action } from '../../core/forms.js';
 import {
   badge, card, columns, counted, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
 } from '../../core/ui.js';
-import { RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, to } from './common.js';
+import {
+  RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, to, unlessZero,
+} from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -22,6 +24,7 @@ export const STAY = [
   { label: 'Check-in', cell: (row) => html`<time>${row.check_in}</time>` },
   { label: 'Check-out', cell: (row) => html`<time>${row.check_out}</time>` },
   amountColumn('Total', 'total'),
+  { label: 'Balance', number: true, cell: (row) => unlessZero(row.balance, row.currency) },
 ];
 
 /** @param {Json} stay @param {string} label @param {string} about @param {string} message @param {string} [style] */

@@ -84,7 +84,7 @@ export function transferList() {
     actions: tabs(PERIODS.map(([value, text]) => ({ text, href: address(value) })), address(chosen), 'Period'),
     parameters: { from },
     filters: [{ name: 'account_id', label: 'Account' }, { name: 'transaction_id', label: 'Transfer id' },
-      statusFilter('SUCCEEDED', 'REJECTED')],
+      { name: 'reference', label: 'Reference' }, statusFilter('SUCCEEDED', 'REJECTED')],
     none: empty('No transfers in this period. Choose a longer one, or make a transfer.'),
   });
 }

@@ -1,7 +1,7 @@
 /** The section of the wallet, with its live events and its trial balance. */
 import { curl, find, get, send, url, withQuery } from '../../core/api.js';
 import { filters } from '../../core/forms.js';
-import { count } from '../../core/list.js';
+import { begins, hits } from '../../core/list.js';
 import { query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import {
@@ -77,15 +77,30 @@ async function books() {
 const tab = (content, other = openAction) => async () => (
   html`${sectionHeading(wallet, [other(), transferAction()])}${await part(content)}`);
 
-/** @param {string} name */
-async function search(name) {
-  const [account, found, open] = await Promise.all([find(url`/v1/accounts/${name}`),
-    find('/v1/transfers', { transaction_id: name, limit: SHOWN }), find('/v1/holds', { limit: READ })]);
-  return [account && { text: `Account ${name}`, href: page.account(name) },
-    ...(found?.transfers ?? []).map((/** @type {Json} */ one) => ({ href: page.transfer(one),
-      text: `Transfer of ${money(one.amount, one.currency)} from ${one.from_account} to ${one.to_account}` })),
-    ...(open?.holds ?? []).filter((/** @type {Json} */ one) => one.hold_id === name)
-      .map((/** @type {Json} */ one) => ({ text: `Hold on ${one.from_account}`, href: page.hold(one) }))];
+/** @param {string} text */
+async function search(text) {
+  const transfers = (/** @type {string} */ member) => hits({
+    path: '/v1/transfers', member: 'transfers', parameters: { [member]: text },
+    href: withQuery('/console/wallet/transfers', { [member]: text, minutes: 'all' }),
+    hit: (one) => ({ href: page.transfer(one),
+      text: `Transfer of ${money(one.amount, one.currency)} from ${one.from_account} to ${one.to_account}` }),
+  });
+  const account = (/** @type {Json} */ one) => (
+    { text: `Account ${one.account_id}`, href: page.account(one.account_id) });
+  return (await Promise.all([
+    find(url`/v1/accounts/${text}`).then((found) => found && account(found)),
+    hits({ path: '/v1/accounts', member: 'accounts', parameters: { prefix: text }, hit: account,
+      href: url`/console/wallet?prefix=${text}` }),
+    transfers('transaction_id'), transfers('reference'),
+    hits({ path: '/v1/holds', member: 'holds', matches: (one) => begins(one.hold_id, text),
+      href: '/console/wallet/holds', hit: (one) => ({ text: `Hold on ${one.from_account}`, href: page.hold(one) }) }),
+  ])).flat();
+}
+
+async function count() {
+  const { sums } = await get('/v1/balances/sum', { prefix: readPrefix('wallet') });
+  return { count: sums.reduce((/** @type {number} */ all, /** @type {Json} */ one) => all + one.accounts, 0),
+    unit: /** @type {[string, string]} */ (['account', 'accounts']) };
 }
 
 /** @type {import('../../core/router.js').Section} */
@@ -104,8 +119,7 @@ export const wallet = {
     { path: 'holds/:name', view: holdPage },
   ],
   command: () => curl('PUT', '/v1/accounts/alice', { currency: 'USD' }),
-  count: () => count(withQuery('/v1/accounts', { prefix: readPrefix('wallet') }),
-    'accounts', ['account', 'accounts']),
+  count,
   attention: async () => ((await get('/v1/audit/in-transit')).rows.some(isLate)
     ? [{ text: 'Transfers between partitions are late', href: '/console/wallet/trial-balance' }] : []),
   search,

@@ -112,6 +112,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.access(),
                 plan.systems(),
                 plan.memory(),
-                plan.store());
+                plan.store(),
+                plan.tiles());
     }
 }

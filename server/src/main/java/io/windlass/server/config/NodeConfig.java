@@ -45,6 +45,7 @@ import java.util.function.IntSupplier;
  * @param systems those that the node serves
  * @param memory the division of the heap
  * @param store the object store of the archive, and scheduled backups
+ * @param tiles where the console's maps get streets, if they do
  */
 public record NodeConfig(
         PeerConfig peers,
@@ -68,7 +69,8 @@ public record NodeConfig(
         AccessConfig access,
         Systems systems,
         MemoryBudget memory,
-        StoreConfig store) {
+        StoreConfig store,
+        Optional<MapTiles> tiles) {
     private static final int INBOX_COMMANDS_MAX = 1 << 20;
     private static final int SNAPSHOT_INTERVAL = 10_000;
     private static final int IDS_SEALED_MAX = 1 << 26;
@@ -118,7 +120,8 @@ public record NodeConfig(
                 access,
                 systems,
                 memory,
-                StoreConfig.of(settings, System.getenv()));
+                StoreConfig.of(settings, System.getenv()),
+                MapTiles.of(settings));
     }
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {

@@ -81,6 +81,8 @@ public enum Setting {
     STRIPE_POLL_SECONDS("300"),
     RECONCILIATION_TIME(""),
     HTTP_ORIGINS(""),
+    CONSOLE_TILES(""),
+    CONSOLE_ATTRIBUTION(""),
     JWT_KEYS("", Kind.PATH),
     JWT_ISSUER(""),
     JWT_AUDIENCE(""),

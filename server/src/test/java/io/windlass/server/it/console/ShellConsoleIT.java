@@ -66,7 +66,7 @@ class ShellConsoleIT {
         signIn(key, "/console/webhooks", DESKTOP).sees("tenant 3").cannotClick("Add webhook");
         user.goesTo("Keys").sees("wallet:write:shop-").cannotClick("Create key");
         user.goesTo("Overview").cannotClick("Load all samples").findsNoFault("few-grants");
-        user.searches("shop-1").sees("Nothing that this key can read has this id.");
+        user.searches("shop-1").sees("Nothing that this key can read was found.");
         Object allowed = user.browser().evaluate("""
                                 import('/console/core/session.js').then(({ may }) => [
                                   'wallet:write', 'wallet:write:shop-1', 'wallet:write:bank',
@@ -79,17 +79,21 @@ class ShellConsoleIT {
     @ValueSource(ints = {DESKTOP, PHONE})
     void theSampleFillsTheOverviewAndTheSearchFindsItsObjects(int width) {
         signIn(key(width, "\"read\",\"write\",\"operate\""), "/", width);
-        user.sees("Welcome to Windlass").findsNoFault("overview-empty");
+        user.sees("Welcome to Windlass").seesNo("curl").findsNoFault("overview-empty");
+        user.clicks("Show a first request", "Wallet").sees("curl -X PUT");
         user.clicks("Load all samples").clicks("Load all samples").sees("The sample is loaded.");
         user.sees("Needs attention").sees("5 businesses").seesNo("Load sample");
+        user.sees("48.00 SAMPLE of the payment sample-disputed is disputed").sees("sample-mails has dead letters");
+        user.sees("SampleDiskFull is firing").sees("Firing alerts 1").sees("Queue lag 3 messages");
         user.findsNoFault("overview");
         user.searches("sample-harbour").sees("Hotel Harbour").sees("Business Harbour");
         user.findsNoFault("search");
         user.searches("sample-orders").sees("ordered lunch");
         assertEquals(true, user.browser().evaluate("location.pathname.startsWith('/console/queue/')"));
-        user.searches("<b>nothing</b>").sees("<b>nothing</b>").sees("Nothing has this id");
+        user.searches("<b>nothing</b>").sees("<b>nothing</b>").sees("Nothing was found");
         user.goesTo("Overview").clicks("Remove samples").clicks("Remove samples");
-        user.sees("The sample is removed.").seesNo("5 businesses");
+        user.sees("The sample is removed.").seesNo("Checking…").seesNo("5 businesses");
+        user.seesNo("is disputed").seesNo("has dead letters");
     }
 
     @ParameterizedTest
@@ -105,6 +109,7 @@ class ShellConsoleIT {
         String message = "{\"message_id\":\"" + name + "\",\"event\":\"shop.opened\",\"data\":{}}";
         owner.post("/v1/webhooks/announcements", message).has("/webhooks", "1");
         user.sees("shop.opened").findsNoFault("webhook");
+        user.goesTo("Webhooks").sees("Lag").findsNoFault("webhooks");
         user.goesTo("Overview").sees("The webhook " + name + " is failing").searches(name);
         user.clicks("Delete").clicks("Delete").sees("No webhooks yet.");
         owner.get("/v1/webhooks/" + name).expect(404);
@@ -114,11 +119,14 @@ class ShellConsoleIT {
     @ValueSource(ints = {DESKTOP, PHONE})
     void aKeyIsCreatedAndTheLoadOfTheNodeIsDrawn(int width) {
         signIn(OWNER.text(), "/console/keys", width).clicks("Create key");
-        user.fills("Name", "k" + width).fills("Grants", "metrics:read").clicks("Create key");
+        user.fills("Name", "k" + width).clicks("Create key").sees("Choose at least one grant.");
+        user.fills("Metrics: read", "true").fills("Wallet: write", "true").clicks("Limit a system to some names");
+        user.fills("Wallet: names begin with", "shop-").findsNoFault("grants").clicks("Create key");
         String key = (String) user.sees("Copy the key").browser().evaluate(shown("dialog pre"));
         new Client(owner.base(), owner.http(), key)
                 .get("/v1/whoami")
-                .has("/grants/0", "metrics:read")
+                .has("/grants/0", "wallet:write:shop-")
+                .has("/grants/1", "metrics:read")
                 .has("/runs_cluster", "false");
         user.clicks("Done").sees("k" + width).findsNoFault("keys");
         user.goesTo("Cluster").sees("leader").findsNoFault("cluster").clicks("Load");

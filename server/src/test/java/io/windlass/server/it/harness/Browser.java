@@ -132,6 +132,11 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
         call("Emulation.setEmulatedMedia", new JsonObject().put("features", new JsonArray().add(preference)));
     }
 
+    /** Moves the browser to a time zone, such as {@code Europe/Vienna}. */
+    public void timeZone(String name) {
+        call("Emulation.setTimezoneOverride", new JsonObject().put("timezoneId", name));
+    }
+
     /** Runs a script in every page that is opened from now on, before the page's own. */
     public void preload(String script) {
         call("Page.enable", new JsonObject());

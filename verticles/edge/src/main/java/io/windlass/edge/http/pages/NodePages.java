@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<Feature<?>> features) {
     private static final Document LIVE = out -> out.text("status", "live");
 
-    /** The console's content security policy: it loads only same-origin resources. */
+    /** The console's content security policy: it loads only same-origin resources, and the tiles of maps. */
     private static final String OWN_FILES_ONLY =
-            "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'";
+            "default-src 'self'; base-uri 'none'; frame-ancestors 'none'; img-src 'self' data:";
 
     /** The most segments that an address has below {@code /console/}. */
     private static final int CONSOLE_DEPTH = 6;
@@ -64,8 +64,9 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
                 .onFailure(bug -> Responder.fail(request.response(), bug));
     }
 
-    private static void send(HttpServerRequest request, Asset asset) {
-        request.response().putHeader("Content-Security-Policy", OWN_FILES_ONLY);
+    private void send(HttpServerRequest request, Asset asset) {
+        String tiles = status.tileOrigin().map(origin -> " " + origin).orElse("");
+        request.response().putHeader("Content-Security-Policy", OWN_FILES_ONLY + tiles);
         asset.send(request);
     }
 

@@ -24,6 +24,11 @@ public interface NodeStatus {
         return Optional.empty();
     }
 
+    /** The other host from which the console's maps may load images. */
+    default Optional<String> tileOrigin() {
+        return Optional.empty();
+    }
+
     /**
      * A file of the manual; {@code index} names the table of contents, and {@code api} the page of
      * the endpoints. May take a second, so call it on a worker thread.
