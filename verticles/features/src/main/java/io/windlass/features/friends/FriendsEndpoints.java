@@ -42,6 +42,7 @@ final class FriendsEndpoints {
                             Answer.Success.DONE,
                             Answer.Success.CREATED)),
             ListUsers.ENDPOINT,
+            CountUsers.endpoint(),
             RecordEndpoint.get(402, USER, Endpoint.Scope.READ, "Reads a user's profile")
                     .asks(FindUser.class, UserProfile.class),
             CONDITIONS.guard(withTerms(

@@ -10,6 +10,7 @@ import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PrefixSum;
 import io.windlass.features.wallet.history.SumRequest;
+import io.windlass.features.wallet.history.TransferVolume;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
@@ -44,6 +45,15 @@ final class EventEndpoints {
                             Endpoint.Scope.READ,
                             "Adds up the accounts with a prefix, now, at a cut or at a time")
                     .reads(SumRequest.class, RecordEndpoint.result(PrefixSum.Sums.class), SumRequest::read),
+            RecordEndpoint.get(
+                            161,
+                            "/v1/audit/transfer-volume",
+                            Endpoint.Scope.READ,
+                            "Adds up the transfers since a time, by hour and currency")
+                    .reads(
+                            TransferVolume.VolumeRequest.class,
+                            TransferVolume.Volume.class,
+                            TransferVolume.VolumeRequest::plan),
             RecordEndpoint.get(
                             145,
                             "/v1/events",
