@@ -167,9 +167,10 @@ class BusinessConsoleIT {
         tenant.put("/v1/users/u1", "{\"name\":\"Gus Gruber\"}");
         tenant.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}");
         for (int i = 0; i < 3; i++) {
-            tenant.post("/v1/payments", """
+            String payment = """
                     {"payment_id":"pay-#","buyer":"u1","return_url":"https://shop.example/","orders":
-                     [{"order_id":"order-#","seller_id":"s1","amount":"30.25","currency":"USD"}]}""".replace("#", "" + i)).expect(201);
+                     [{"order_id":"order-#","seller_id":"s1","amount":"30.25","currency":"USD"}]}""";
+            tenant.post("/v1/payments", payment.replace("#", "" + i)).expect(201);
         }
         tenant.post("/sandbox/payments/pay-0/pay", "{\"card\":\"pays\"}");
         tenant.post("/sandbox/payments/pay-1/pay", "{\"card\":\"pays\"}");

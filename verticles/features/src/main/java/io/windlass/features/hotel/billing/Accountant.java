@@ -171,7 +171,7 @@ final class Accountant {
             till.put(one.granting(
                     0,
                     account.filter(any -> before.has(each -> each.number() == one.number() && each.isStuck()))
-                            .filter(any -> !isByCard || !before.has(Accountant::isRetried))
+                            .filter(any -> !isByCard || !before.has(Tender::isRetried))
                             .orElse(isByCard ? one.payment().party() : one.payee())));
         }
     }
@@ -179,10 +179,10 @@ final class Accountant {
     /** Does the scheduled work. */
     void tend() {
         if (retryNanos <= moment.timeNanos()) {
-            till.tenders(Accountant::isRetried).forEach(one -> till.put(one.granting(0, one.payee())));
+            till.tenders(Tender::isRetried).forEach(one -> till.put(one.granting(0, one.payee())));
         }
         if (before.schedule().releaseNanos() <= moment.timeNanos()) {
-            till.tenders(Accountant::isEarned).forEach(till::release);
+            till.tenders(Tender::isEarned).forEach(till::release);
             isReleased = true;
         }
     }
@@ -218,7 +218,7 @@ final class Accountant {
     /** Takes a statement about a card. */
     void hear(Tender tender, PaymentOutcome outcome, Standing standing) {
         Tender after = tender.told(standing, outcome.news() == PaymentOutcome.News.GIVEN_BACK)
-                .with(stated(tender, standing, outcome.refusal()));
+                .with(tender.stated(standing, outcome.refusal()));
         long elsewhere = standing.lost() == tender.standing().lost()
                 ? Math.max(0, after.refunded() - tender.refunded())
                 : after.granted() - tender.granted();
@@ -240,21 +240,6 @@ final class Accountant {
             announceIf(refund == State.SUCCEEDED, HotelWebhooks.REFUNDED);
             announceIf(refund == State.FAILED, HotelWebhooks.REFUND_FAILED);
         }
-    }
-
-    private static Movement stated(Tender tender, Standing standing, int refusal) {
-        Movement payment = tender.payment();
-        boolean isLost = standing.lost() > 0 && standing.mode() != PaymentOutcome.Mode.VOID;
-        Movement made = payment.with(isLost ? State.CHARGED_BACK : State.SUCCEEDED);
-        return switch (standing.phase()) {
-            case OPEN, DEBITING -> payment.with(State.PENDING);
-            case DISPUTED -> payment.with(State.DISPUTED);
-            case PAID -> made;
-            case ENDED ->
-                tender.isMade()
-                        ? made
-                        : payment.refused(refusal == 0 ? payment.progress().refusal() : refusal);
-        };
     }
 
     /** Follows a payment to its next state. A bank debit counts from its start, since it takes days. */
@@ -320,16 +305,6 @@ final class Accountant {
         return annulment.isPresent() ? Movement.Kind.CANCELLATION_REFUND : Movement.Kind.REFUND;
     }
 
-    private static boolean isRetried(Tender one) {
-        return one.isStuck() && !one.payment().isByCard();
-    }
-
-    private static boolean isEarned(Tender one) {
-        return one.isMade()
-                && one.payment().isByCard()
-                && one.granted() < one.payment().amount();
-    }
-
     private Bill bill() {
         return bill(before.schedule());
     }
@@ -382,10 +357,10 @@ final class Accountant {
     /** Card money is not released while it includes a refund that payments have not set aside. */
     private Folio.Schedule schedule(Bill bill) {
         boolean isHeld = isReleased
-                || !bill.has(Accountant::isEarned)
-                || bill.has(one -> isEarned(one) && one.owed() > one.standing().owed());
+                || !bill.has(Tender::isEarned)
+                || bill.has(one -> one.isEarned() && one.owed() > one.standing().owed());
         return new Folio.Schedule(
-                bill.has(Accountant::isRetried) ? retryNanos : Retry.NEVER,
+                bill.has(Tender::isRetried) ? retryNanos : Retry.NEVER,
                 isHeld ? Retry.NEVER : bill.asPaid(now).endNanos(),
                 isReleased,
                 bill.has(Tender::isStuck));

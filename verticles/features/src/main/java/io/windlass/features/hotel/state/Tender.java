@@ -91,4 +91,29 @@ public record Tender(
                 (isDue || wasHeld) && (all > news.gone() || news.owed() > 0),
                 isAsked && !isAnswer);
     }
+
+    /** Whether the wallet has refused its refund, which the node then repeats. */
+    public boolean isRetried() {
+        return isStuck() && !payment.isByCard();
+    }
+
+    /** Whether the hotel keeps card money of it. */
+    public boolean isEarned() {
+        return isMade() && payment.isByCard() && granted < payment.amount();
+    }
+
+    /** Its payment after a statement about the card. */
+    public Movement stated(Standing told, int refusal) {
+        boolean isLost = told.lost() > 0 && told.mode() != PaymentOutcome.Mode.VOID;
+        Movement made = payment.with(isLost ? State.CHARGED_BACK : State.SUCCEEDED);
+        return switch (told.phase()) {
+            case OPEN, DEBITING -> payment.with(State.PENDING);
+            case DISPUTED -> payment.with(State.DISPUTED);
+            case PAID -> made;
+            case ENDED ->
+                isMade()
+                        ? made
+                        : payment.refused(refusal == 0 ? payment.progress().refusal() : refusal);
+        };
+    }
 }

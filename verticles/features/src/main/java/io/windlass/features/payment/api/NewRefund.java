@@ -88,7 +88,8 @@ record NewRefund(
         @Override
         public Finding<Payments> ask(Payments committed, Moment now, Consumer<Void> found) {
             return new Finding.Found<>(committed
-                    .payees
+                    .ledger
+                    .receivers
                     .refusal(tenant, account, currency)
                     .<Answer>map(Answer::rejected)
                     .orElse(Answer.done()));

@@ -180,8 +180,8 @@ public record Refunds(Payments state, Moment moment) {
     }
 
     /**
-     * Books a refund that {@link #isLost} under its own id, so that a repeated request finds it. A refund that has taken
-     * this id fails, and the buyer is owed what the lost one does not cover.
+     * Books a refund that {@link #isLost} under its own id, so that a repeated request finds it. A refund that has
+     * taken this id fails, and the buyer is owed what the lost one does not cover.
      */
     public void recover(Payment payment, ProviderReport report, String orderId) {
         Optional<Refund> usurper = find(state, payment.id(), report);

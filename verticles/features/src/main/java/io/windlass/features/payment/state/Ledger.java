@@ -4,6 +4,7 @@ import io.windlass.base.retry.Backoff;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.features.wallet.orders.Denomination;
+import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
@@ -62,6 +63,9 @@ public final class Ledger {
     private final Records<QuietOrder.Id, QuietOrder> quiet;
     private final Payments state;
 
+    /** The accounts of the wallet in this partition. */
+    public final Receivers receivers;
+
     /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
     public record Opened(Opened.Id id, Denomination money) {
         public static final RecordTable<Opened.Id, Opened> ROWS =
@@ -85,7 +89,8 @@ public final class Ledger {
         record Id(int to, long number) {}
     }
 
-    Ledger(TableSource source, Payments state) {
+    Ledger(TableSource source, TableSource partition, Payments state) {
+        this.receivers = new Receivers(partition);
         this.postings = state.postings;
         this.opened = Opened.ROWS.in(source);
         this.purposes = Explained.ROWS.in(source);

@@ -8,7 +8,6 @@ import io.windlass.features.payment.settlement.SettlementItem;
 import io.windlass.features.payment.state.Payment.Status;
 import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.features.wallet.orders.Denomination;
-import io.windlass.features.wallet.orders.Payees;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
@@ -112,7 +111,6 @@ public final class Payments implements ChannelState, ArchiveState {
     public final Reconciliations reconciliations;
     public final Risks risks;
     public final Serials serials;
-    public final Payees payees;
     public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
@@ -141,7 +139,6 @@ public final class Payments implements ChannelState, ArchiveState {
         this.archive = ARCHIVE.in(tables);
         TableSource source = archive.tables();
         this.settings = settings;
-        this.payees = new Payees(tables);
         this.sellers = Seller.ROWS.in(source);
         this.sellersByName =
                 sellers.namedBy(row -> row.id().tenant(), row -> row.id().sellerId());
@@ -179,7 +176,7 @@ public final class Payments implements ChannelState, ArchiveState {
         this.sandboxByTime = new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
         this.channels = CHANNELS.in(source);
         this.books = new Books(source, this);
-        this.ledger = new Ledger(source, this);
+        this.ledger = new Ledger(source, tables, this);
         this.stripe = new StripeTables(source, this);
         this.entries = new ProviderEntries(source, this);
         this.details = PaymentDetails.ROWS.in(source);

@@ -124,9 +124,7 @@ public final class StripeTables {
         }
     }
 
-    /**
-     * Has a feed that begins at {@code nanos} search for earlier entries of its tenant, if a restore may have lost them.
-     */
+    /** Has a feed that begins at {@code nanos} search for earlier entries that a restore may have lost. */
     public void search(StripeFeed.Id id, long nanos) {
         state.serials.gap().ifPresent(gap -> {
             feeds.put(feeds.find(id).orElseThrow().rewound(gap.sinceNanos()));

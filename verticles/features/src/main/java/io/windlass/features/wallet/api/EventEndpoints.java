@@ -10,7 +10,7 @@ import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PrefixSum;
 import io.windlass.features.wallet.history.SumRequest;
-import io.windlass.features.wallet.history.TransferVolume;
+import io.windlass.features.wallet.history.VolumeRequest;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
@@ -50,10 +50,7 @@ final class EventEndpoints {
                             "/v1/audit/transfer-volume",
                             Endpoint.Scope.READ,
                             "Adds up the transfers since a time, by hour and currency")
-                    .reads(
-                            TransferVolume.VolumeRequest.class,
-                            TransferVolume.Volume.class,
-                            TransferVolume.VolumeRequest::plan),
+                    .reads(VolumeRequest.class, VolumeRequest.Volume.class, VolumeRequest::plan),
             RecordEndpoint.get(
                             145,
                             "/v1/events",

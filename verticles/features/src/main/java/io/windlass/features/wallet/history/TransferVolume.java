@@ -1,7 +1,7 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.ArchivalCommand;
-import io.windlass.features.wallet.ledger.Described;
+import io.windlass.features.wallet.history.VolumeRequest.Hour;
+import io.windlass.features.wallet.history.VolumeRequest.Volume;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transferred;
@@ -9,14 +9,9 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
-import io.windlass.kernel.record.Property;
-import io.windlass.kernel.record.RecordDocument;
-import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -47,46 +42,6 @@ public record TransferVolume(int tenant, long fromNanos, EventCut after)
 
     /** No further round begins with this many sums. */
     private static final int HOURS_MAX = 1_000;
-
-    /** The request. */
-    public record VolumeRequest(
-            @Tenant int tenant,
-            @Described.AskedTime long fromNanos,
-
-            @Property(type = EventCut.Text.class, example = "1:1")
-            Optional<String> after) {
-
-        public Plan<Wallets> plan(Request request) {
-            return request.writes(ArchivalCommand.FORMAT)
-                    ? new TransferVolume(
-                            tenant, fromNanos, after.map(EventCut::of).orElse(EventCut.BEGINNING))
-                    : partitions -> Plan.refuse(FormatFeature.TOO_NEW);
-        }
-    }
-
-    /** The answer. */
-    public record Volume(
-            @Property("The hours with transfers, oldest first.")
-            List<Hour> hours,
-
-            @Property(value = "The last events that were read. Send it as after to go on.", example = "1:5,2:44")
-            String cut,
-
-            @Property("Whether the sums reach the newest events.")
-            boolean complete)
-            implements RecordDocument {}
-
-    record Hour(
-            @Property(
-                    name = "start",
-                    value = "A whole number of hours after from.",
-                    example = "2027-01-01T09:00:00.000000000Z")
-            long startAtNanos,
-
-            @Described.CurrencyCode String currency,
-            @Property(example = "2") long count,
-            @Described.Amount String amount)
-            implements RecordDocument {}
 
     record Part(int partition, long last, boolean isComplete, List<Sum> sums) {}
 

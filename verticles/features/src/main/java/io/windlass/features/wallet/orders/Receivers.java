@@ -6,7 +6,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
 
 /** The accounts of a partition, for a feature that refuses a request before it orders a transfer. */
-public record Payees(TableSource source) {
+public record Receivers(TableSource source) {
     /** The reason why an account takes no money of a currency now. */
     public Optional<Rejection> refusal(int tenant, String accountId, int currency) {
         return Wallets.refusalToTake(source, Wallets.name(tenant, accountId), currency)
