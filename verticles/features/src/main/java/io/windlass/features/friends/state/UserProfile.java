@@ -32,7 +32,7 @@ public record UserProfile(
     /** One metadata entry. */
     public record Text(String name, String value) {}
 
-    private static final class MetadataType implements FieldType<List<Text>> {
+    static final class MetadataType implements FieldType<List<Text>> {
         private static final FieldType<Map<String, String>> TEXTS = FieldTypes.texts(16, 512);
 
         @Override

@@ -29,7 +29,7 @@ public record BalancesRequest(
                 .then(past -> Read.good(new BalancesQuery(tenant, accounts, past)));
     }
 
-    private static final class AccountNames extends NamedType<List<String>> {
+    static final class AccountNames extends NamedType<List<String>> {
         AccountNames() {
             super(FieldTypes.list(WalletFields.ACCOUNT_ID.type(), BalancesQuery.ACCOUNTS_MAX));
         }

@@ -44,7 +44,7 @@ public final class TransferList {
             @Property(example = "order-17", code = WalletFields.INVALID_ID, sought = true)
             Optional<String> reference) {}
 
-    private static final class Outcomes extends NamedType<String> {
+    static final class Outcomes extends NamedType<String> {
         Outcomes() {
             super(FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), word -> word));
         }

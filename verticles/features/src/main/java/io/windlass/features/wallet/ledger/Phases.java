@@ -34,7 +34,7 @@ public record Phases(String protocol, List<Row> rows) {
             @Property List<Row> rows)
             implements RecordDocument {}
 
-    private static final class Protocol extends NamedType<String> {
+    static final class Protocol extends NamedType<String> {
         Protocol() {
             super(FieldTypes.choice(List.of(LOCAL, "saga", "tcc"), word -> word));
         }
