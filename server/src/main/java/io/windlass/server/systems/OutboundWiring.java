@@ -41,7 +41,7 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
         var feeds = Engines.find(features, WebhooksFeature.class)
                 .map(webhooks -> new WebhookFeeds(service, webhooks, registry));
         var lag = Engines.find(features, QueueFeature.class).map(queue -> new QueueMeters(queue, registry));
-        lag.ifPresent(all -> vertx.setPeriodic(QueueMeters.PERIOD_MILLIS, timer -> all.publish()));
+        lag.ifPresent(all -> vertx.setPeriodic(QueueMeters.PERIOD_MILLIS, timer -> all.refresh(service)));
         service.whenHosted(partition -> {
             effects.serve(partition);
             meters.ifPresent(all -> all.serve(partition));

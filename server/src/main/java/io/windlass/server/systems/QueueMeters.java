@@ -11,11 +11,14 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.QueueFigure;
 import io.windlass.features.queue.QueueFigure.Kind;
+import io.windlass.features.queue.SpreadReaders;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -28,6 +31,7 @@ final class QueueMeters {
     private final Map<Kind, MultiGauge> gauges = new EnumMap<>(Kind.class);
     private final Map<PartitionVerticle, Map<QueueFigure, Long>> logs = new ConcurrentHashMap<>();
     private volatile Map<QueueFigure, Long> values = Map.of();
+    private volatile List<SpreadReaders.Reading> readers = List.of();
 
     QueueMeters(QueueFeature queue, MeterRegistry registry) {
         this.queue = queue;
@@ -58,7 +62,7 @@ final class QueueMeters {
         if (host.settings().features().contains(queue)) {
             host.schedule(wakeups -> wakeups.add(queue, PERIOD_MILLIS * 1_000_000, (partition, deadlines) -> {
                 Map<QueueFigure, Long> found = new HashMap<>();
-                partition.ask(queue, QueueFigure.measure(found), reply -> {
+                partition.ask(queue, QueueFigure.measure(readers, found), reply -> {
                     if (reply.isAccepted()) {
                         logs.put(host, found);
                         publish();
@@ -70,8 +74,16 @@ final class QueueMeters {
         }
     }
 
+    /** Learns the readers of spread topics, and publishes. The last ones stay while a log does not answer. */
+    void refresh(NodeService service) {
+        if (!logs.isEmpty() && SpreadReaders.mayExist(service)) {
+            service.run(queue, SpreadReaders.find(found -> readers = found), reply -> {});
+        }
+        publish();
+    }
+
     /** Adds up the logs, and drops the series of those that another node leads now. Any thread. */
-    synchronized void publish() {
+    private synchronized void publish() {
         logs.keySet().removeIf(host -> !host.leadership().isHere());
         Map<QueueFigure, Long> all = new HashMap<>();
         logs.values()

@@ -1,5 +1,6 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A series of the queue's meters.
@@ -39,15 +41,15 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
     }
 
     /** The sums of a group in a topic; {@code oldest} is the partition that lags most in time. */
-    private record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Progress> oldest) {
+    record Sums(Topic topic, String group, long lag, long open, long dead, Optional<Progress> oldest) {
         QueueFigure figure(Kind kind) {
             return new QueueFigure(
                     kind, Math.max(0, topic.id().tenant()), topic.id().topic(), group);
         }
     }
 
-    /** Asks a log for its figures, and puts them into {@code values}. */
-    public static Question<Topics> measure(Map<QueueFigure, Long> values) {
+    /** Asks a log for the figures of its own readers and of {@code others}, and puts them into {@code values}. */
+    public static Question<Topics> measure(List<SpreadReaders.Reading> others, Map<QueueFigure, Long> values) {
         return (rows, now) -> {
             rows.schedule.counts().entrySet().stream()
                     .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -58,7 +60,7 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                                     id -> values.put(new QueueFigure(Kind.DELAYED, id.tenant(), id.topic(), ""), (long)
                                             count.getValue())));
             List<Consumer<QueueLog>> reads = new ArrayList<>();
-            for (Sums sums : largest(rows)) {
+            for (Sums sums : largest(rows, others, any -> true)) {
                 values.put(sums.figure(Kind.OPEN), sums.open);
                 values.put(sums.figure(Kind.DEAD), sums.dead);
                 // The mirror of a topic in Kafka does not know its end.
@@ -70,10 +72,11 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
                     LaneIndex index = rows.indexes.from(
                             rows.lane(progress.id().lane()).orElseThrow(), progress.oldest(), SERIES_MAX);
                     reads.add(log -> index.walkAll(log, progress.oldest(), place -> {
-                        if (place.isVisible()) {
+                        boolean hasMessages = place.isVisible() && place.bytes() > Batch.HEAD;
+                        if (hasMessages) {
                             values.put(sums.figure(Kind.OLDEST), place.timeNanos());
                         }
-                        return !place.isVisible();
+                        return !hasMessages;
                     }));
                 });
             }
@@ -84,12 +87,18 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
         };
     }
 
-    private static List<Sums> largest(Topics rows) {
+    static List<Sums> largest(Topics rows, List<SpreadReaders.Reading> others, Predicate<Topic> filter) {
         Map<Integer, Set<String>> readers = new TreeMap<>();
-        rows.readers.progress.forEach(one -> readers.computeIfAbsent(one.id().topic(), none -> new TreeSet<>())
-                .add(one.group()));
+        rows.readers
+                .allProgress()
+                .forEach(one -> readers.computeIfAbsent(one.id().topic(), none -> new TreeSet<>())
+                        .add(one.group()));
+        others.forEach(one -> rows.topics
+                .find(one.topic())
+                .ifPresent(topic -> readers.computeIfAbsent(topic.number(), none -> new TreeSet<>())
+                        .add(one.group())));
         List<Sums> all = new ArrayList<>();
-        readers.forEach((number, groups) -> rows.numbered(number).ifPresent(topic -> {
+        readers.forEach((number, groups) -> rows.numbered(number).filter(filter).ifPresent(topic -> {
             List<TopicPartition> lanes = rows.lanesHere(topic).stream()
                     .filter(lane -> rows.lane(lane.id()).isPresent())
                     .toList();
@@ -109,14 +118,10 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
         TreeMap<Long, Progress> byAge = new TreeMap<>();
         for (TopicPartition lane : lanes) {
             Progress progress = rows.readers.shown(rows.readers.progress(group, lane));
-            long redriven = progress.redriven().count();
-            long behind = lane.end() - progress.done() + redriven;
+            long behind = rows.readers.lag(progress, lane);
             open += progress.openCount();
             dead += rows.deliveries.countDead(progress.id());
-            // Kafka's consumers commit before the marker of the last transaction.
-            if (redriven > 0
-                    || behind > 1
-                    || (behind == 1 && rows.indexes.newest(lane).isVisible())) {
+            if (behind > 0) {
                 lag += behind;
                 byAge.put(rows.indexes.sequenceNear(lane, progress.oldest()), progress);
             }

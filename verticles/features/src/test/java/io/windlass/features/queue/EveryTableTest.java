@@ -10,6 +10,7 @@ import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.Send;
+import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -64,6 +65,7 @@ class EveryTableTest {
         empties(
                 "open-transactions staged-offsets offset-committers",
                 () -> user.queue.run(user.broker.transactions().abort(0, session.producer(), session.epoch())));
+        user.queue.submit(new Verb.Intent<>(jobs.route(), new SkipOffsets(1, jobs)));
         empties("group-members", () -> settle(Duration.ofMinutes(1)));
         empties("transactional-ids enlistments queue-producers", this::runShortOfMemory);
         empties("reader-groups group-progress open-keys dead-letters", () -> {
@@ -72,7 +74,7 @@ class EveryTableTest {
         });
         empties(
                 "pages stored-indexes large-batches topics topic-configs topic-shares lanes purges compactions"
-                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages",
+                        + " newest-timestamps older-timestamps id-windows sent-ids delayed-messages offset-gaps",
                 () -> {
                     List.of("jobs", "state").forEach(topic -> user.queue.run(user.broker.removeTopic(0, topic)));
                     settle(Duration.ZERO);

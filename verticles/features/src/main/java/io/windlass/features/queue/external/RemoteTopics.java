@@ -105,7 +105,7 @@ record RemoteTopics(Remote remote, Logs logs) {
             List<ShowPartitions.Part> parts = new ArrayList<>();
             for (NamedPartition lane : lanes) {
                 long bytes = sizes.getOrDefault(lane.partition(), 0L);
-                parts.add(new ShowPartitions.Part(lane.partition(), starts.get(lane), ends.get(lane), bytes));
+                parts.add(new ShowPartitions.Part(lane.partition(), starts.get(lane), ends.get(lane), bytes, 0));
             }
             return Remote.done(new ShowPartitions.Told(parts));
         });

@@ -1,14 +1,17 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.membership.Sharing;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
@@ -44,7 +47,7 @@ public final class ShowGroup {
         List<GroupState.Share> shares = parts.stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Offsets::lane, Assignment.ORDER))
-                .map(one -> GroupState.Share.of(one.lane, one.committed, one.end, owners.get(one.lane)))
+                .map(one -> one.share(owners.get(one.lane)))
                 .toList();
         return new GroupState(members, shares, changes);
     }
@@ -77,7 +80,21 @@ public final class ShowGroup {
         }
     }
 
-    private record Offsets(Broker.NamedPartition lane, long committed, long end) {}
+    private record Offsets(
+            Broker.NamedPartition lane,
+            long committed,
+            long end,
+            @Since(4) Optional<Long> lag) {
+        static Offsets of(Topics rows, Group group, Broker.NamedPartition name, TopicPartition lane) {
+            Progress shown = rows.readers.shown(rows.readers.progress(group, lane));
+            return new Offsets(name, shown.done(), lane.end(), Optional.of(rows.readers.lag(shown, lane)));
+        }
+
+        GroupState.Share share(Optional<String> member) {
+            return lag.map(count -> new GroupState.Share(lane.topic(), lane.partition(), committed, end, count, member))
+                    .orElseGet(() -> GroupState.Share.of(lane, committed, end, member));
+        }
+    }
 
     private record ReadOffsets(Group.Id id, List<Broker.NamedPartition> lanes)
             implements RowLookup<Topics, List<Offsets>> {
@@ -86,13 +103,7 @@ public final class ShowGroup {
             Group group = rows.readers.group(id);
             List<Offsets> all = new ArrayList<>();
             for (Broker.NamedPartition name : lanes) {
-                rows.lane(id.tenant(), name)
-                        .ifPresent(lane -> all.add(new Offsets(
-                                name,
-                                rows.readers
-                                        .shown(rows.readers.progress(group, lane))
-                                        .done(),
-                                lane.end())));
+                rows.lane(id.tenant(), name).ifPresent(lane -> all.add(Offsets.of(rows, group, name, lane)));
             }
             return all;
         }

@@ -162,6 +162,16 @@ public final class ConsumerGroups {
                 .orElse(Long.MAX_VALUE));
     }
 
+    /** The offsets that a group has yet to commit, without the gaps of restores, and its redriven messages. */
+    public long lag(Progress shown, TopicPartition lane) {
+        OffsetGaps gaps = OffsetGaps.of(topics, lane);
+        long from = gaps.next(Math.max(lane.start(), shown.done()));
+        long behind = Math.max(0, lane.end() - from - gaps.countFrom(from));
+        // Kafka's consumers commit before the marker of the last transaction.
+        boolean isDone = behind == 1 && topics.indexes.isHidden(lane, from);
+        return (isDone ? 0 : behind) + shown.redriven().count();
+    }
+
     /** The progress from which a poll goes on. A group that no longer shares by key goes back to its backlogs. */
     public Progress polled(Group group, TopicPartition lane, Sharing share) {
         Progress found = progress(group, lane);
@@ -279,6 +289,11 @@ public final class ConsumerGroups {
         return progressByGroup.between(code.high(), code.high(), Integer.MAX_VALUE).stream()
                 .filter(one -> one.id().group().equals(code))
                 .toList();
+    }
+
+    /** The same of all groups. */
+    public List<Progress> allProgress() {
+        return progressByGroup.between(Long.MIN_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     /** The partitions in which a group has read; committed rows only. */

@@ -279,6 +279,12 @@ public final class Indexes {
         return places.at(places.count() - 1);
     }
 
+    /** Whether the batch that holds {@code offset} is in memory, and is a marker or aborted. */
+    boolean isHidden(TopicPartition lane, long offset) {
+        BatchLocations places = places(lane, pageHolding(lane, offset));
+        return offset >= places.offset(0) && !places.at(places.holding(offset)).isVisible();
+    }
+
     /**
      * Estimates the size of the stable batches from {@code offset} on that were appended by {@code
      * timeNanos}. It leaves out the roots that have younger ones.

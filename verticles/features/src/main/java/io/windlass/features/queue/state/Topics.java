@@ -46,7 +46,7 @@ public final class Topics {
                     SendOutbox.TABLES,
                     Transactions.TABLES,
                     TimeBounds.TABLES,
-                    List.of(LargeBatch.ROWS))
+                    List.of(LargeBatch.ROWS, OffsetGaps.ROWS))
             .flatMap(List::stream)
             .toList();
 
@@ -74,6 +74,7 @@ public final class Topics {
     public final Transactions transactions;
     public final TopicConfigs configs;
     public final Records<TopicPartition.Id, Purge> purges;
+    public final Records<TopicPartition.Id, OffsetGaps> gaps;
     public final TimeBounds timestamps;
     public final Records<Long, LargeBatch> largeBatches;
     public final OrphanSearch orphans = new OrphanSearch(this);
@@ -88,7 +89,6 @@ public final class Topics {
                 topics.namedBy(row -> row.id().tenant(), row -> row.id().topic());
         this.counters = Counter.ROWS.in(source);
         this.lanes = TopicPartition.ROWS.in(source);
-
         this.sentIds = SentId.ROWS.in(source);
         this.delayed = Delayed.ROWS.in(source);
         this.indexes = new Indexes(source, lanes, this);
@@ -99,6 +99,7 @@ public final class Topics {
         this.spreads = new Spreads(source, this);
         this.outbox = new SendOutbox(source);
         this.purges = Purge.ROWS.in(source);
+        this.gaps = OffsetGaps.ROWS.in(source);
         this.largeBatches = LargeBatch.ROWS.in(source);
         this.configs = new TopicConfigs(source);
         this.timestamps = new TimeBounds(source, this);
@@ -203,6 +204,7 @@ public final class Topics {
         for (TopicPartition lane : lanes(topic).toList()) {
             timestamps.remove(lane.id());
             purges.removeIfPresent(lane.id());
+            gaps.removeIfPresent(lane.id());
             compactions.remove(lane.id());
             if (lane.isEmpty()) {
                 pages.removeIfPresent(IndexPage.Id.of(lane.id(), lane.lastPage()));

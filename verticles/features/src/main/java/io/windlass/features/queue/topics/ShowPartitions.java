@@ -1,5 +1,6 @@
 package io.windlass.features.queue.topics;
 
+import io.windlass.features.queue.state.OffsetGaps;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -13,6 +14,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.util.Comparator;
 import java.util.List;
@@ -37,14 +39,18 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
             long endOffset,
 
             @Property(value = "The size of the retained messages in bytes.", example = "4711")
-            long bytes) {
+            long bytes,
+
+            @Since(4) @Property(value = "The offsets between start and end that a restore has skipped.", example = "0")
+            long skipped) {
         /**
          * A lane that ran empty at the end of a page subtracts that page's last batch twice. {@link
          * Trimmed} is released, and must change the row as its release does.
          */
-        static Part of(TopicPartition lane) {
+        static Part of(Topics rows, TopicPartition lane) {
             long bytes = Math.max(0, lane.bytes());
-            return new Part(lane.id().partition(), lane.start(), lane.end(), bytes);
+            long skipped = OffsetGaps.of(rows, lane).countFrom(lane.start());
+            return new Part(lane.id().partition(), lane.start(), lane.end(), bytes, skipped);
         }
     }
 
@@ -60,7 +66,7 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
                         found,
                         new Share(
                                 committed.lanesHere(row.get()).stream()
-                                        .map(Part::of)
+                                        .map(lane -> Part.of(committed, lane))
                                         .toList(),
                                 row.get().terms().partitions()));
     }

@@ -4,6 +4,7 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.EmptyBatches;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.OffsetGaps;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.BatchLocation;
@@ -42,6 +43,7 @@ public record SkipOffsets(int incarnation, Topic.Id topic) implements FreeingCom
             Topic topic = state.topics.find(cause.topic).orElseThrow();
             for (TopicPartition.Id id : lanes) {
                 TopicPartition lane = state.lane(topic, id.partition());
+                state.gaps.put(OffsetGaps.of(state, lane).and(lane.end(), end));
                 state.append(
                         lane,
                         new BatchLocation(lane.end(), moment.sequence(), 0, Batch.HEAD, moment.timeNanos()),
