@@ -190,6 +190,7 @@ final class Node {
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))
                 .compose(port -> startPeers()
+                        .onSuccess(done -> awaitMajority(port))
                         .compose(done -> partitions.deploy())
                         .compose(done -> data.complete(partitions.placement()::isReplicated))
                         .compose(done -> upgrade.atStart(config, partitions, data, vertx))
@@ -199,6 +200,13 @@ final class Node {
                         .onSuccess(done -> metrics.start(port))
                         .onSuccess(done -> scrub.start(vertx, registry))
                         .map(done -> port));
+    }
+
+    /** A restored node waits for empty ones, and its rules are those of the past. */
+    private void awaitMajority(int port) {
+        if (!data.hasRestored()) {
+            metrics.startIfAlone(vertx, port);
+        }
     }
 
     /** Completes when the node has been removed from its cluster, and should stop. */

@@ -152,7 +152,7 @@ public final class DataGuard {
     }
 
     /** Whether this start has begun a cluster from a backup. */
-    boolean hasRestored() {
+    public boolean hasRestored() {
         return hasRestored;
     }
 

@@ -107,6 +107,16 @@ public final class NodePartitions {
                 });
     }
 
+    /** Begins to recover a group before its turn. Completes with whether the group exists. */
+    public Future<Boolean> deployEarly(GroupKind kind) {
+        PartitionGroup group = config.groups().of(kind);
+        return has(group).onSuccess(exists -> {
+            if (exists) {
+                foundOnce(group);
+            }
+        });
+    }
+
     /** Whether all groups that existed at startup have been recovered. Any thread. */
     public boolean isComplete() {
         return isComplete;

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -32,12 +33,18 @@ import java.util.function.BooleanSupplier;
 public final class NodeMetrics {
     private static final String DIRECTORY = "metrics";
 
+    /** Longer than the nodes of a cluster take to connect. */
+    private static final long MAJORITY_WAIT_MILLIS = 10_000;
+
     private final NodeConfig config;
     private final PrometheusMeterRegistry registry;
     private final Outside outside;
     private final Optional<Parts> parts;
+    private final NodePartitions partitions;
+    private volatile boolean isEarly;
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
 
-    private record Parts(Metrics metrics, NodeAlerts alerts, List<SampleTopic> topics) {}
+    private record Parts(Metrics metrics, NodeAlerts alerts, List<SampleTopic> topics, ClusterPeers nodes) {}
 
     /**
      * Creates the store before the node starts.
@@ -60,6 +67,7 @@ public final class NodeMetrics {
         this.config = config;
         this.registry = registry;
         this.outside = out.calls();
+        this.partitions = partitions;
         if (!config.systems().has(Systems.Name.METRICS)) {
 
             this.parts = Optional.empty();
@@ -74,7 +82,13 @@ public final class NodeMetrics {
                 () -> FileHolders.of(
                         partitions.cluster(),
                         config.groups().of(GroupKind.METRICS).first()));
-        var entries = NodeAlerts.entries(vertx, out.service(), out.alerts(), nodes);
+        int first = config.groups().of(GroupKind.METRICS).first();
+        var entries = NodeAlerts.entries(
+                vertx,
+                out.service(),
+                out.alerts(),
+                nodes,
+                () -> partitions.partition(first).filter(any -> isEarly));
         Metrics metrics = new Metrics(
                 vertx,
                 root.resolve(DIRECTORY),
@@ -84,13 +98,14 @@ public final class NodeMetrics {
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom),
                 new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),
-                out.retentionLog(entries),
+                out.retentionLog(entries, () -> isEarly),
                 config.access().isLegacy());
 
         NodeAlerts alerts = new NodeAlerts(
                 vertx, metrics, entries, outside, config.ways(), config.memory().pool(MemoryPart.ALERTS));
 
-        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, outside, nodes.node())));
+        this.parts =
+                Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, outside, nodes.node()), nodes));
         metrics.register(registry);
         alerts.register(registry);
         alerts.start();
@@ -130,13 +145,33 @@ public final class NodeMetrics {
         return parts.flatMap(on -> on.metrics().shortage());
     }
 
-    /** Starts scraping; {@code port} is the HTTP port. */
+    /** Without a majority the start of a node never ends. Then it scrapes and pages from its own replica. */
+    public void startIfAlone(Vertx vertx, int port) {
+        vertx.setPeriodic(MAJORITY_WAIT_MILLIS, timer -> {
+            if (hasBegun.get()) {
+                vertx.cancelTimer(timer);
+            } else if (parts.filter(on -> on.nodes().isInMinority()).isPresent()) {
+                partitions.deployEarly(GroupKind.METRICS).onSuccess(exists -> {
+                    if (exists) {
+                        isEarly = true;
+                        start(port);
+                    }
+                });
+            }
+        });
+    }
+
+    /** Starts scraping, once; {@code port} is the HTTP port. */
     public void start(int port) {
+        if (hasBegun.getAndSet(true)) {
+            return;
+        }
         String instance = config.http().settings().address().withPort(port);
         parts.ifPresent(on -> on.metrics().start(instance, registry::scrape, on.topics()));
     }
 
     public Future<Void> stop() {
+        hasBegun.set(true);
         return parts.map(on -> on.alerts().stop().transform(done -> on.metrics().stop()))
                 .orElse(Future.succeededFuture());
     }

@@ -19,6 +19,7 @@ import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.metrics.api.SharedRetention;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Wires up the outbound calls of a node's partitions.
@@ -55,12 +56,12 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     }
 
     /** The log of alerts, as the retention of samples needs it. */
-    SharedRetention.Log retentionLog(Entries entries) {
+    SharedRetention.Log retentionLog(Entries entries, BooleanSupplier isRecovered) {
         AlertsFeature alerts = alerts();
         Context context = vertx.getOrCreateContext();
         return new SharedRetention.Log(
                 entries,
-                () -> service.knows(alerts),
+                () -> service.knows(alerts) || isRecovered.getAsBoolean(),
                 () -> context.runOnContext(
                         nothing -> service.runInGroup(alerts, count -> Plan.done(Plan.OK), reply -> {})));
     }

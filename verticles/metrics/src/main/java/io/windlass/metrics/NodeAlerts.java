@@ -6,11 +6,15 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpGate;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
+import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Duty;
@@ -28,6 +32,9 @@ import io.windlass.metrics.promql.SampleSource;
 import io.windlass.metrics.promql.limits.QueryRoom;
 import io.windlass.metrics.remote.ClusterPeers;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Connects the rule evaluation and the notifications of a node to its samples. */
 public final class NodeAlerts implements Samples {
@@ -61,11 +68,20 @@ public final class NodeAlerts implements Samples {
         rounds.start();
     }
 
-    /** The entries of a node: the newest ones, or those of its replica while it acts alone. */
-    public static Entries entries(Vertx vertx, NodeService service, AlertsFeature alerts, ClusterPeers nodes) {
+    /**
+     * The entries of a node: the newest ones, or those of its replica while it acts alone.
+     *
+     * @param early the partition of the alerts, if the node has recovered it without a majority
+     */
+    public static Entries entries(
+            Vertx vertx,
+            NodeService service,
+            AlertsFeature alerts,
+            ClusterPeers nodes,
+            Supplier<Optional<PartitionVerticle>> early) {
         Duty duty = new Duty(
                 nodes::isLeading,
-                () -> service.knows(alerts) && nodes.isLeaderless(),
+                () -> (service.knows(alerts) || early.get().isPresent()) && nodes.isLeaderless(),
                 () -> System.nanoTime() / 1_000_000);
         return new Entries(
                 (plan, onReply) -> {
@@ -73,17 +89,34 @@ public final class NodeAlerts implements Samples {
                     if (duty.isAlone()
                             && plan.begin(1) instanceof Plan.Pending<Alerts, ?> step
                             && step.action() instanceof Plan.Ask<Alerts> ask) {
-                        service.askAll(
-                                alerts,
-                                List.of(Read.good(ask.inquiries().get(0))),
-                                Freshness.ANY,
-                                replies -> onReply.accept(replies.get(0)));
+                        Verb.Inquiry<Alerts> inquiry = ask.inquiries().get(0);
+                        if (service.knows(alerts)) {
+                            service.askAll(
+                                    alerts,
+                                    List.of(Read.good(inquiry)),
+                                    Freshness.ANY,
+                                    replies -> onReply.accept(replies.get(0)));
+                        } else {
+                            askEarly(early.get().orElseThrow(), alerts, inquiry, onReply);
+                        }
                     } else {
                         service.run(alerts, plan, onReply);
                     }
                 },
                 vertx.getOrCreateContext(),
                 duty);
+    }
+
+    /** Reads a replica that has not caught up, which the node serves to no client. */
+    private static void askEarly(
+            PartitionVerticle partition, AlertsFeature alerts, Verb.Inquiry<Alerts> inquiry, Consumer<Reply> onReply) {
+        Runnable refuse =
+                () -> onReply.accept(Reply.of(new Unavailable(Unavailable.Reason.NO_LEADER, "the node is starting")));
+        if (!partition.read(
+                Freshness.ANY,
+                rows -> rows.ifPresentOrElse(here -> here.ask(alerts, inquiry.question(), onReply), refuse))) {
+            refuse.run();
+        }
     }
 
     /** Registers the meters of alerting. */

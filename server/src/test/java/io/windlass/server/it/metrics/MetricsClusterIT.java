@@ -16,12 +16,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes scrape a target once and send a mail once, whichever of them is killed. */
 class MetricsClusterIT {
@@ -177,6 +180,38 @@ class MetricsClusterIT {
                     .get("/api/v2/alerts?filter=alertname%3DPosted")
                     .has("/0/labels/alertname", "Posted"));
             last.delete("/v1/alert-rules/down").expect(200);
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[RESOLVED] Down"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "3"})
+    @Tag("release")
+    void aNodeThatStartsWithoutAMajorityPages(String placedReplicas) throws Exception {
+        try (ScrapedTarget target = new ScrapedTarget();
+                SmallMailServer mail = new SmallMailServer();
+                Cluster cluster = new Cluster(directory)) {
+            cluster.set("WINDLASS_SMTP_HOST", "127.0.0.1");
+            cluster.set("WINDLASS_SMTP_PORT", "" + mail.port());
+            cluster.set("WINDLASS_PEERS_REPLICAS", placedReplicas);
+            cluster.run("start");
+            watch(cluster, target);
+            cluster.client(1)
+                    .put("/v1/alert-rules/down", "{interval: 1s, rules: [{alert: Down, expr: up == 0}]}")
+                    .expect(200);
+            assertEquals("Subject: [FIRING:1] Visited", next(mail));
+            cluster.run("stop");
+            target.hide();
+
+            // The script waits until the node is ready, which takes a second node.
+            FutureTask<String> first = new FutureTask<>(() -> cluster.run("restart", "1"));
+            new Thread(first).start();
+            Await.until(() -> mail.letters().toString(), letters -> letters.contains("[FIRING:1] Down"));
+
+            cluster.run("restart", "2");
+            first.get();
+            Await.untilAsserted(
+                    () -> cluster.client(2).delete("/v1/alert-rules/down").expect(200));
             Await.until(() -> mail.letters().toString(), letters -> letters.contains("[RESOLVED] Down"));
         }
     }

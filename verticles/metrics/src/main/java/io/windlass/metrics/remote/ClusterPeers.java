@@ -30,6 +30,12 @@ public record ClusterPeers(
         return holders.isEmpty() || holders.contains(name);
     }
 
+    /** Whether this node has a replica, and reaches too few of the others for a majority. */
+    public boolean isInMinority() {
+        List<String> peers = others.stream().filter(this::holds).toList();
+        return holds(node) && 2 * (1 + peers.stream().filter(api::isReachable).count()) <= 1 + peers.size();
+    }
+
     /** Whether this node scrapes and evaluates rules. */
     public boolean isLeading() {
         return leader.get().filter(node::equals).isPresent();
