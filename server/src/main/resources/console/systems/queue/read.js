@@ -10,6 +10,7 @@ import { messagesPath, topicPath } from './addresses.js';
  * @property {number} low the offsets from here up are read
  * @property {number} span the number of offsets that a step reads
  * @property {number} misses the steps that found no message
+ * @property {boolean} hasGaps whether a restore has skipped offsets
  * @property {Json[]} messages read and not yet shown, oldest first
  */
 
@@ -25,13 +26,26 @@ export const partitionsOf = async (topic) => (await get(`${topicPath(topic)}/par
 export const sum = (rows, value) => rows.reduce((total, row) => total + value(row), 0);
 
 /** The retained offsets of a partition. Compaction and transactions leave some without a message. */
-export const retained = (/** @type {Json} */ row) => row.end_offset - row.start_offset;
+export const retained = (/** @type {Json} */ row) => row.end_offset - row.start_offset - (row.skipped ?? 0);
 
 /** The offset of the first message at or after a time. @param {string} topic @param {number} partition
  * @param {string} time @returns {Promise<number>} */
 export async function offsetAt(topic, partition, time) {
   const page = await get(messagesPath(topic, partition), { time, limit: 1 });
   return page.messages[0]?.offset ?? page.next_offset;
+}
+
+/** Bisects for the offset after the newest unread message. @param {string} topic @param {Reader} reader */
+async function afterOlder(topic, { partition, start, low }) {
+  let [from, to] = [start, low];
+  while (from < to) {
+    const middle = Math.floor((from + to) / 2);
+    const page = await get(messagesPath(topic, partition), { offset: middle, limit: 1 });
+    const next = page.messages[0]?.offset ?? page.next_offset;
+    if (next < to) from = Math.max(next, middle) + 1;
+    else to = middle;
+  }
+  return to;
 }
 
 /** Reads the offsets just below those that are read. @param {string} topic @param {string} key
@@ -56,7 +70,9 @@ async function step(topic, key, reader) {
     return;
   }
   Object.assign(reader, { low: from, messages: found });
-  if (found.length === 0) reader.misses++;
+  if (found.length > 0) return;
+  reader.misses++;
+  if (reader.hasGaps) reader.low = await afterOlder(topic, reader);
 }
 
 /**
@@ -70,6 +86,7 @@ export async function newest(topic, key, partitions) {
   /** @type {Reader[]} */
   const readers = partitions.map((row) => ({
     partition: row.partition, start: row.start_offset, low: row.before, misses: 0, messages: [],
+    hasGaps: row.skipped > 0,
     span: Math.max(1, Math.min(key ? LIMIT_MAX : PAGE, Math.ceil(STEP_BYTES * retained(row) / (row.bytes || 1)))),
   }));
   const messages = [];
