@@ -165,7 +165,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         success.put("description", kind.title());
         ObjectNode headers = success.putObject("headers");
         headers.set(Common.POSITION, Common.reference("headers", Common.POSITION));
-        if (endpoint.verb() instanceof Verb.Submit<?> && endpoint.id().isPresent()) {
+        if (endpoint.id().isPresent()) {
             headers.set(Common.REPLAYED, Common.reference("headers", Common.REPLAYED));
         }
         content(success.putObject("content"));
