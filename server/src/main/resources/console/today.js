@@ -68,7 +68,7 @@ async function readTransfers() {
 
 async function readPayments() {
   const from = midnight();
-  return { from, hours: byHour(await all('/v1/audit/payment-volume', 'hours', { from, limit: '' })), at: Date.now() };
+  return { from, hours: byHour(await all('/v1/audit/payment-volume', 'hours', { from })), at: Date.now() };
 }
 
 /**

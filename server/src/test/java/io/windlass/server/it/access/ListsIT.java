@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -284,6 +285,7 @@ class ListsIT {
         return switch (path.substring(path.lastIndexOf('/'))) {
             case "/nearby" -> "latitude=48.21&longitude=16.37&";
             case "/within" -> "bbox=16,48,17,49&";
+            case "/payment-volume" -> "from=2020-01-01T00:00:00Z&";
             case "/inventory" -> "from=" + day + "&to=" + day.plusDays(3) + "&";
             case "/reservations" -> path.contains("{") ? "date=" + day + "&" : "";
             default -> "";
@@ -343,6 +345,16 @@ class ListsIT {
 
     /** The members that name each item; the others may change during a walk. */
     private static List<String> items(JsonNode page) {
+        if (page.has("hours")) {
+            // A sum stands for the payments that it counts.
+            return page.get("hours")
+                    .valueStream()
+                    .flatMap(
+                            hour -> Collections.nCopies(
+                                    hour.get("count").asInt(), hour.get("start").asText())
+                                    .stream())
+                    .toList();
+        }
         return page.valueStream()
                 .filter(member -> member.isArray() && !(page.has("payouts") && member.isEmpty()))
                 .limit(1)

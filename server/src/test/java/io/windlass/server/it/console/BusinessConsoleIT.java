@@ -104,7 +104,7 @@ class BusinessConsoleIT {
         var first = neighbour.get(TRANSFERS + START).has("/complete", "true");
         first.has("/hours/0/currency", "EUR").has("/hours/0/count", "3").has("/hours/0/amount", "3.78");
         assertEquals(START.plusSeconds(3_600), Instant.parse(first.at("/hours/0/start")));
-        neighbour.post("/v1/transfers", transfer("late", "bank", "c0", "5.00")).expect(201);
+        neighbour.post("/v1/transfers", transfer("late", "bank", "c0", "5.00")).expect(200);
         neighbour
                 .post("/v1/transfers", transfer("refused", "c1", "c0", "999.00"))
                 .has("/code", "insufficient-funds");

@@ -68,11 +68,13 @@ class MetricsConsoleIT {
         owner = new Client(server.client().base(), server.client().http(), OWNER.text());
         user = new ConsoleUser(profile, owner.base());
         signIn(OWNER.text(), "/console/alerts", DESKTOP).sees("No alert is firing or pending.");
+        owner.put("/v1/alertmanager-config", ROUTING).expect(200);
         user.loadsSampleOf("Metrics").goesTo("Alerts").clicks("Rules").clicks("Add rules");
         user.fills("File name", "disks").fills("Rules", "rules: [{alert: A}]").clicks("Add rules");
         user.browser().await("document.activeElement.matches('[name=rules][aria-invalid]')");
         user.fills("Rules", RULES).clicks("Add rules").sees("The rules are added.");
-        owner.put("/v1/alertmanager-config", ROUTING).expect(200);
+        // The sample pages nobody.
+        owner.get("/v1/alert-rules/sample-disk").expect(404);
     }
 
     @AfterAll

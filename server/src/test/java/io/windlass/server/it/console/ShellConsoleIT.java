@@ -109,7 +109,8 @@ class ShellConsoleIT {
         String message = "{\"message_id\":\"" + name + "\",\"event\":\"shop.opened\",\"data\":{}}";
         owner.post("/v1/webhooks/announcements", message).has("/webhooks", "1");
         user.sees("shop.opened").findsNoFault("webhook");
-        user.goesTo("Webhooks").sees("Lag").findsNoFault("webhooks");
+        user.goesTo("Webhooks").findsNoFault("webhooks");
+        user.browser().await("/^[0-9]+ (s|min)$/.test(document.querySelector('td[data-label=Lag]')?.innerText)");
         user.goesTo("Overview").sees("The webhook " + name + " is failing").searches(name);
         user.clicks("Delete").clicks("Delete").sees("No webhooks yet.");
         owner.get("/v1/webhooks/" + name).expect(404);

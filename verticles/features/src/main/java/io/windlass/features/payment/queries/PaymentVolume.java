@@ -15,20 +15,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Adds up the succeeded payments of a tenant by the hour of their creation. A page has as many as one walk passes. */
+/** Adds up the succeeded payments of a tenant by the hour of their creation. The limit counts payments. */
 public record PaymentVolume(
         @Tenant int tenant,
 
         @Property(name = "from", value = "The start of the first hour.", example = "2027-01-01T09:00:00.000000000Z")
         long fromAtNanos,
 
+        @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
         implements Listing<Payment, PaymentVolume.Hour> {
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** A page of sums. */
     public record Volume(
-            @Property("The hours with payments, newest first. The next page may add to the last of them.")
+            @Property("The sums of up to limit payments, newest first. The next page may add to the last of them.")
             List<Hour> hours,
 
             @Pages.Next Optional<String> nextCursor)
@@ -54,11 +55,6 @@ public record PaymentVolume(
             BigDecimal sum = new BigDecimal(amount).add(new BigDecimal(other.amount));
             return new Hour(startAtNanos, currency, count + other.count, sum.toPlainString());
         }
-    }
-
-    @Override
-    public int limit() {
-        return Integer.MAX_VALUE - 1;
     }
 
     @Override
