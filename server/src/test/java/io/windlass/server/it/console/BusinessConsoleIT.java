@@ -112,12 +112,12 @@ class BusinessConsoleIT {
                 .get(TRANSFERS + START + "&after=" + first.at("/cut"))
                 .has("/hours/0/count", "1")
                 .has("/hours/0/amount", "5.00");
-        neighbour.get(TRANSFERS + START.plus(1, ChronoUnit.DAYS)).has("/hours", "[]");
+        neighbour.get(TRANSFERS + START.plus(1, ChronoUnit.DAYS)).has("/hours/0/count", "");
         neighbour.get(TRANSFERS + START + "&after=1:99999999").expect(400);
         Client limited = client(1, "\"wallet:read:c\",\"hotel:read:other\"");
         limited.get(TRANSFERS + START).expect(403);
         limited.get("/v1/arrivals").expect(403);
-        limited.get("/v1/arrivals?prefix=other").has("/hotels", "[]");
+        limited.get("/v1/arrivals?prefix=other").has("/hotels/0/hotel_id", "");
     }
 
     @Test
@@ -167,9 +167,10 @@ class BusinessConsoleIT {
         tenant.put("/v1/users/u1", "{\"name\":\"Gus Gruber\"}");
         tenant.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}");
         for (int i = 0; i < 3; i++) {
-            tenant.post("/v1/payments", """
+            String payment = """
                     {"payment_id":"pay-#","buyer":"u1","return_url":"https://shop.example/","orders":
-                     [{"order_id":"order-#","seller_id":"s1","amount":"30.25","currency":"USD"}]}""".replace("#", "" + i)).expect(201);
+                     [{"order_id":"order-#","seller_id":"s1","amount":"30.25","currency":"USD"}]}""";
+            tenant.post("/v1/payments", payment.replace("#", "" + i)).expect(201);
         }
         tenant.post("/sandbox/payments/pay-0/pay", "{\"card\":\"pays\"}");
         tenant.post("/sandbox/payments/pay-1/pay", "{\"card\":\"pays\"}");

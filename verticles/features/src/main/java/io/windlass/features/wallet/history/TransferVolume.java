@@ -1,12 +1,9 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.history.VolumeScan.Sum;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
-import io.windlass.features.wallet.ledger.EventNames;
-import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -15,33 +12,20 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.LoggedEvents;
-import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.rule.Moment;
-import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.IntPredicate;
 
 /**
  * Adds up the {@code transfer.succeeded} events of a tenant by hour and currency. It reads them from the log, so that a
  * transfer pays nothing for it; a client that names the cut of its last answer gets only what is new.
  */
-public record TransferVolume(int tenant, long fromNanos, EventCut after)
-        implements Plan<Wallets>, Lookup<Wallets, TransferVolume.Part> {
+public record TransferVolume(int tenant, long fromNanos, EventCut after) implements Plan<Wallets> {
     private static final Field<Long> FROM = Field.query("from", HistoryFields.FROM.type(), "2026-11-01T00:00:00Z");
     private static final Field<String> AFTER = Field.optionalQuery("after", EventCut.TEXT, "1:1");
 
@@ -54,11 +38,6 @@ public record TransferVolume(int tenant, long fromNanos, EventCut after)
             List.of(FROM, AFTER),
             Optional.empty(),
             new Verb.Ask<>(RecordEndpoint.result(Volume.class), TransferVolume::read));
-
-    private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
-
-    /** The events of a round that need rows, and so take the time of the partition's loop. */
-    private static final int ON_LOOP_MAX = 500;
 
     private static final int ROUNDS_MAX = 25;
 
@@ -88,18 +67,6 @@ public record TransferVolume(int tenant, long fromNanos, EventCut after)
             @Described.Amount String amount)
             implements RecordDocument {}
 
-    record Part(int partition, long last, boolean isComplete, List<Sum> sums) {}
-
-    record Sum(long hour, Currency money, long count, BigInteger amount) {
-        Sum plus(Sum other) {
-            return new Sum(hour, money, count + other.count, amount.add(other.amount));
-        }
-    }
-
-    private record Slot(long hour, int currency) {}
-
-    private record Tally(long count, BigInteger amount) {}
-
     private static Read<Plan<Wallets>> read(Request request) {
         EventCut after = request.find(AFTER).map(EventCut::of).orElse(EventCut.BEGINNING);
         return Read.good(
@@ -110,77 +77,32 @@ public record TransferVolume(int tenant, long fromNanos, EventCut after)
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        Comparator<Sum> order = Comparator.comparingLong(Sum::hour).thenComparing(sum -> sum.money.code());
+        Comparator<Sum> order = Comparator.comparingLong(Sum::hour)
+                .thenComparing(sum -> sum.money().code());
         return round(partitions, 1, new TreeMap<>(order));
     }
 
     private Step<Wallets, Answer> round(int partitions, int round, Map<Sum, Sum> sums) {
-        return Plan.readAll(partitions, this).then(parts -> {
-            EventCut cut = EventCut.BEGINNING;
-            for (Part part : parts) {
-                part.sums.forEach(sum -> sums.merge(sum, sum, Sum::plus));
-                cut = cut.with(part.partition, part.last);
-            }
-            boolean isComplete = parts.stream().allMatch(Part::isComplete);
-            return isComplete || round == ROUNDS_MAX || sums.size() >= HOURS_MAX
-                    ? Plan.done(Answer.done(
-                            new Volume(sums.values().stream().map(this::shown).toList(), cut.text(), isComplete)))
-                    : new TransferVolume(tenant, fromNanos, cut).round(partitions, round + 1, sums);
-        });
+        return Plan.readAll(partitions, new VolumeScan(tenant, fromNanos, after))
+                .then(parts -> {
+                    EventCut cut = EventCut.BEGINNING;
+                    for (VolumeScan.Part part : parts) {
+                        part.sums().forEach(sum -> sums.merge(sum, sum, Sum::plus));
+                        cut = cut.with(part.partition(), part.last());
+                    }
+                    boolean isComplete = parts.stream().allMatch(VolumeScan.Part::isComplete);
+                    return isComplete || round == ROUNDS_MAX || sums.size() >= HOURS_MAX
+                            ? Plan.done(Answer.done(new Volume(
+                                    sums.values().stream().map(this::shown).toList(), cut.text(), isComplete)))
+                            : new TransferVolume(tenant, fromNanos, cut).round(partitions, round + 1, sums);
+                });
     }
 
     private Hour shown(Sum sum) {
-        return new Hour(fromNanos + sum.hour * HOUR_NANOS, sum.money.code(), sum.count, sum.money.format(sum.amount));
-    }
-
-    @Override
-    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
-        return new EventCursor(after, Optional.empty())
-                .refusal(now)
-                .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(() -> new Finding.Traced<>(log -> scan(log, own)));
-    }
-
-    private Function<Wallets, Finding<Wallets>> scan(LoggedEvents<Wallets> log, Consumer<Part> own) {
-        Moment newest = log.newest();
-        IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
-        Map<Slot, Tally> plain = new HashMap<>();
-        List<LoggedEvents.Logged<Wallets>> others = new ArrayList<>();
-        long first = Math.max(after.sequence(newest.partition()), log.until(fromNanos - 1)) + 1;
-        long next = first;
-        while (next <= newest.sequence() && others.size() < ON_LOOP_MAX && next - first < EventScan.SKIPPED_MAX) {
-            next = log.readOn(next, ON_LOOP_MAX - others.size(), isSkipped, logged -> {
-                if (!(logged.event() instanceof Transferred moved)) {
-                    others.add(logged);
-                } else if (moved.tenant() == tenant) {
-                    add(plain, logged.moment(), moved.currency(), moved.amount());
-                }
-            });
-        }
-        long last = next - 1;
-        return state -> {
-            Map<Slot, Tally> all = new HashMap<>(plain);
-            for (LoggedEvents.Logged<Wallets> logged : others) {
-                for (Movement movement : Movement.completed(logged.event(), state)) {
-                    Transfer moved = movement.transfer();
-                    if (moved.tenant() == tenant) {
-                        add(all, logged.moment(), moved.currency(), moved.amount());
-                    }
-                }
-            }
-            List<Sum> sums = new ArrayList<>();
-            all.forEach((slot, tally) ->
-                    sums.add(new Sum(slot.hour, state.currency(slot.currency), tally.count, tally.amount)));
-            return Lookup.done(own, new Part(newest.partition(), last, last >= newest.sequence(), sums));
-        };
-    }
-
-    private void add(Map<Slot, Tally> tallies, Moment moment, int currency, long amount) {
-        if (moment.timeNanos() >= fromNanos) {
-            tallies.merge(
-                    new Slot((moment.timeNanos() - fromNanos) / HOUR_NANOS, currency),
-                    new Tally(1, BigInteger.valueOf(amount)),
-                    (one, other) -> new Tally(one.count + other.count, one.amount.add(other.amount)));
-        }
+        return new Hour(
+                fromNanos + sum.hour() * VolumeScan.HOUR_NANOS,
+                sum.money().code(),
+                sum.count(),
+                sum.money().format(sum.amount()));
     }
 }

@@ -1,0 +1,93 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.ledger.EventNames;
+import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+
+/** One round of {@link TransferVolume} in one partition. Plain transfers are added up on the worker that reads them. */
+record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<Wallets, VolumeScan.Part> {
+    static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** The events of a round that need rows, and so take the time of the partition's loop. */
+    private static final int ON_LOOP_MAX = 500;
+
+    record Part(int partition, long last, boolean isComplete, List<Sum> sums) {}
+
+    record Sum(long hour, Currency money, long count, BigInteger amount) {
+        Sum plus(Sum other) {
+            return new Sum(hour, money, count + other.count, amount.add(other.amount));
+        }
+    }
+
+    private record Slot(long hour, int currency) {}
+
+    private record Tally(long count, BigInteger amount) {}
+
+    @Override
+    public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
+        return new EventCursor(after, Optional.empty())
+                .refusal(now)
+                .<Finding<Wallets>>map(Finding.Found::new)
+                .orElseGet(() -> new Finding.Traced<>(log -> scan(log, own)));
+    }
+
+    private Function<Wallets, Finding<Wallets>> scan(LoggedEvents<Wallets> log, Consumer<Part> own) {
+        Moment newest = log.newest();
+        IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
+        Map<Slot, Tally> plain = new HashMap<>();
+        List<LoggedEvents.Logged<Wallets>> others = new ArrayList<>();
+        long first = Math.max(after.sequence(newest.partition()), log.until(fromNanos - 1)) + 1;
+        long next = first;
+        while (next <= newest.sequence() && others.size() < ON_LOOP_MAX && next - first < EventScan.SKIPPED_MAX) {
+            next = log.readOn(next, ON_LOOP_MAX - others.size(), isSkipped, logged -> {
+                if (!(logged.event() instanceof Transferred moved)) {
+                    others.add(logged);
+                } else if (moved.tenant() == tenant) {
+                    add(plain, logged.moment(), moved.currency(), moved.amount());
+                }
+            });
+        }
+        long last = next - 1;
+        return state -> {
+            Map<Slot, Tally> all = new HashMap<>(plain);
+            for (LoggedEvents.Logged<Wallets> logged : others) {
+                for (Movement movement : Movement.completed(logged.event(), state)) {
+                    Transfer moved = movement.transfer();
+                    if (moved.tenant() == tenant) {
+                        add(all, logged.moment(), moved.currency(), moved.amount());
+                    }
+                }
+            }
+            List<Sum> sums = new ArrayList<>();
+            all.forEach((slot, tally) ->
+                    sums.add(new Sum(slot.hour, state.currency(slot.currency), tally.count, tally.amount)));
+            return Lookup.done(own, new Part(newest.partition(), last, last >= newest.sequence(), sums));
+        };
+    }
+
+    private void add(Map<Slot, Tally> tallies, Moment moment, int currency, long amount) {
+        if (moment.timeNanos() >= fromNanos) {
+            tallies.merge(
+                    new Slot((moment.timeNanos() - fromNanos) / HOUR_NANOS, currency),
+                    new Tally(1, BigInteger.valueOf(amount)),
+                    (one, other) -> new Tally(one.count + other.count, one.amount.add(other.amount)));
+        }
+    }
+}
