@@ -1,5 +1,6 @@
 package io.windlass.server.it.access;
 
+import static io.windlass.server.it.access.PageItems.items;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -341,30 +341,6 @@ class ListsIT {
             assertTrue(all.size() < 1_000, query);
         }
         return all;
-    }
-
-    /** The members that name each item; the others may change during a walk. */
-    private static List<String> items(JsonNode page) {
-        if (page.has("hours")) {
-            // A sum stands for the payments that it counts.
-            return page.get("hours")
-                    .valueStream()
-                    .flatMap(
-                            hour -> Collections.nCopies(
-                                    hour.get("count").asInt(), hour.get("start").asText())
-                                    .stream())
-                    .toList();
-        }
-        return page.valueStream()
-                .filter(member -> member.isArray() && !(page.has("payouts") && member.isEmpty()))
-                .limit(1)
-                .flatMap(JsonNode::valueStream)
-                .map(item -> item.propertyStream()
-                        .filter(member -> member.getKey()
-                                .matches(".*id|name|user|topic|group|path|position|date|time|season|amount"))
-                        .toList()
-                        .toString())
-                .toList();
     }
 
     private static JsonNode page(String target) {
