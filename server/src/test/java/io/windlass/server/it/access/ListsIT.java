@@ -1,5 +1,6 @@
 package io.windlass.server.it.access;
 
+import static io.windlass.server.it.access.PageItems.items;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -284,6 +285,7 @@ class ListsIT {
         return switch (path.substring(path.lastIndexOf('/'))) {
             case "/nearby" -> "latitude=48.21&longitude=16.37&";
             case "/within" -> "bbox=16,48,17,49&";
+            case "/payment-volume" -> "from=2020-01-01T00:00:00Z&";
             case "/inventory" -> "from=" + day + "&to=" + day.plusDays(3) + "&";
             case "/reservations" -> path.contains("{") ? "date=" + day + "&" : "";
             default -> "";
@@ -339,20 +341,6 @@ class ListsIT {
             assertTrue(all.size() < 1_000, query);
         }
         return all;
-    }
-
-    /** The members that name each item; the others may change during a walk. */
-    private static List<String> items(JsonNode page) {
-        return page.valueStream()
-                .filter(member -> member.isArray() && !(page.has("payouts") && member.isEmpty()))
-                .limit(1)
-                .flatMap(JsonNode::valueStream)
-                .map(item -> item.propertyStream()
-                        .filter(member -> member.getKey()
-                                .matches(".*id|name|user|topic|group|path|position|date|time|season|amount"))
-                        .toList()
-                        .toString())
-                .toList();
     }
 
     private static JsonNode page(String target) {
