@@ -60,7 +60,10 @@ final class WebhooksEndpoints {
                                 WebhooksEvent.Receipt.class,
                                 (message, request) -> new OwnEvents(reserved).guard(message, request.principal())),
                 get(1_012, WEBHOOK + "/status", READ, "Shows the position, lag and failures of a webhook")
-                        .asks(WebhooksQuestion.ShowProgress.class, WebhooksQuestion.Progress.class),
+                        .asks(
+                                Webhook.Id.class,
+                                WebhooksQuestion.Progress.class,
+                                (id, request) -> new WebhooksQuestion.ShowProgress(id, request.timeNanos())),
                 post(1_016, WEBHOOK + "/rewind", OPERATE, "Sends the events after a position or time again")
                         .runs(
                                 Rewind.class,

@@ -105,23 +105,25 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
             @Property("The newest first.") List<Delivery.Shown> deliveries,
             @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
-    /** Asks how far a webhook is. */
-    record ShowProgress(Webhook.Id webhook) implements WebhooksQuestion {
+    /** Asks how far a webhook is. The newest event of a quiet log is long before {@code askedAtNanos}. */
+    record ShowProgress(Webhook.Id webhook, long askedAtNanos) implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             return Finding.found(
-                    committed.webhooks.find(webhook).map(one -> progress(one, committed, now)),
+                    committed
+                            .webhooks
+                            .find(webhook)
+                            .map(one -> progress(one, committed, Math.max(askedAtNanos, now.timeNanos()))),
                     WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
 
-        private Progress progress(Webhook found, Webhooks state, Moment now) {
+        private Progress progress(Webhook found, Webhooks state, long nowNanos) {
             var pending = state.index.pending(found.number());
             Cursor cursor = state.cursor(webhook)
                     .backTo(pending.stream()
                             .flatMap(one -> one.before().stream())
                             .toList());
-            long lagNanos =
-                    now.timeNanos() - state.index.oldestNanos(found.number()).orElse(now.timeNanos());
+            long lagNanos = nowNanos - state.index.oldestNanos(found.number()).orElse(nowNanos);
             Tally tally = state.tally(webhook);
             return new Progress(
                     webhook,
@@ -147,7 +149,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
                     max = Place.CUT_CHARS_MAX)
             String position,
 
-            @Property(value = "The time from the oldest pending event to the end of the log.", example = "0")
+            @Property(value = "The age of the oldest pending event.", example = "0")
             long lagSeconds,
 
             @Property(value = "The pending deliveries; more events may wait in the log.", example = "0")

@@ -133,6 +133,19 @@ class CursorsTest {
     }
 
     @Test
+    void theLagGrowsWhileTheLogIsQuiet() {
+        put("w", "*");
+        announce(0, "a");
+        run(1, call -> false);
+        long later = lowest.log().get(lowest.log().size() - 1).moment().timeNanos()
+                + Duration.ofMinutes(10).toNanos();
+
+        var question = new WebhooksQuestion.ShowProgress(new Webhook.Id(0, "w"), later);
+
+        has(JsonText.of(lowest.ask(new Verb.Inquiry<>(Route.lowest(0), question))), "'lag_seconds':600,");
+    }
+
+    @Test
     void onlyAReceiverThatAcceptsOtherMessagesMakesOneFail() {
         put("w", "*");
         announce(0, "poison");
