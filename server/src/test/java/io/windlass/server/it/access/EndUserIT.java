@@ -78,6 +78,34 @@ class EndUserIT {
     }
 
     @Test
+    void anErasureHidesTheUsersEarlierRevocationsOnEveryPage() {
+        for (String id : List.of("single", "hash")) {
+            String board = "/v1/leaderboards/" + id;
+            List.of("gone", "kept1", "gone", "gone", "kept2", "gone").forEach(user -> revoke(board, user));
+            send("POST /v1/users/gone/erase", "{}");
+
+            Got first = node.owner().get(board + "/revocations?limit=1").has("/entries/0/user", "kept2");
+            node.owner()
+                    .get(board + "/revocations?limit=1&cursor=" + first.at("/next_cursor"))
+                    .has("/entries/0/user", "kept1");
+            assertFalse(
+                    node.owner().get(board + "/revocations").expect(200).body().contains("gone"));
+
+            revoke(board, "gone");
+            node.owner()
+                    .get(board + "/revocations")
+                    .has("/entries/0/user", "gone")
+                    .has("/entries/1/user", "kept2");
+        }
+    }
+
+    private static void revoke(String board, String user) {
+        String position = send("POST " + board + "/scores", "{'user':'%s','score':1}".formatted(user))
+                .at("/position");
+        send("POST " + board + "/users/" + user + "/revoke", "{'from':'%s','reason':'aimbot'}".formatted(position));
+    }
+
+    @Test
     void aUserNamedLikeAnAccountOfTheOperatorReadsNothingOfIt() {
         String stay = draft("guest");
         send("POST /v1/reservations", "{'reservation_id':'" + stay + "','account_id':'bank'}");

@@ -117,7 +117,13 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                         if (!(event instanceof ScoresRevoked revoked) || revoked.leaderboard() != board) {
                             return new Finding.Found<>(NumberKey.FOREIGN);
                         }
-                        chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
+                        String user = revoked.cause().player().user();
+                        if (state.profiles()
+                                .isErasedAfter(state.leaderboard(board).tenant(), user, sequence)) {
+                            chain.sequences.remove(chain.sequences.size() - 1);
+                        } else {
+                            chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
+                        }
                         return read(board, revoked.cause().revokedAt(), chain, found);
                     },
                     Optional.of(() -> Plan.OK));

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
@@ -28,6 +29,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads and erases a user's scores in all seasons of all leaderboards. */
 final class UserScores {
@@ -124,8 +126,13 @@ final class UserScores {
     }
 
     private static Plan<Leaderboards> erase(EndUser user) {
+        PlayerCommand revocations =
+                new PlayerCommand.EraseRevocations(user.tenant(), Hashes.ofTenantText(user.tenant(), user.userId()));
         return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
                 .then(all -> Plan.each(all, UserScores::remove))
+                .then(removed -> Plan.each(
+                        IntStream.range(0, partitions).boxed().toList(),
+                        index -> Plan.submit(Route.at(index), revocations)))
                 .map(any -> Plan.OK);
     }
 

@@ -17,4 +17,5 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 RangeCommand.RangesOpened,
                 RangeCommand.ScoreCopied,
                 PlayerCommand.LateRemovalNoted,
+                PlayerCommand.RevocationsErased,
                 WinnersCommand.WinnersEvent {}

@@ -1,9 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.kernel.answer.Answer;
@@ -174,6 +176,23 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
             return List.of(LeaderboardDocuments.notice(cause.player, committed.season(season), Optional.empty()));
+        }
+    }
+
+    /** Hides the past revocations of a user, which stay in the log until it expires. {@code user} is a hash. */
+    @Message(value = 0x0246, format = 4)
+    record EraseRevocations(int tenant, Id128 user) implements PlayerCommand, FreesSpace {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return state.count() == 0 ? Outcome.answered(Answer.done()) : Outcome.logged(new RevocationsErased(this));
+        }
+    }
+
+    @Message(value = 0x02C6, format = 4)
+    record RevocationsErased(EraseRevocations cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.profiles().erase(new Profiles.Erasure(cause.user, cause.tenant, moment.sequence()));
         }
     }
 

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.Season;
@@ -78,7 +79,7 @@ public final class Ranges {
     /** All tables of leaderboards, with those of format 4. */
     public static List<RowType<?>> allTables() {
         List<RowType<?>> all = new ArrayList<>(Leaderboards.TABLES);
-        all.addAll(List.of(RangedBoard.ROWS, SeasonTotal.ROWS, Lifecycle.SeasonTie.ROWS));
+        all.addAll(List.of(RangedBoard.ROWS, SeasonTotal.ROWS, Lifecycle.SeasonTie.ROWS, Profiles.Erasure.ROWS));
         all.addAll(CHANNELS.all());
         return all;
     }

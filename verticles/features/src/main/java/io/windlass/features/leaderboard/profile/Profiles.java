@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.profile;
 
+import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
@@ -9,10 +10,11 @@ import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
-/** The names of players, which last through all seasons, and the metadata of their scores. */
+/** The names of players, which last through all seasons, the metadata of their scores, and the erasures of users. */
 public final class Profiles {
     private final Records<Holder, PlayerName> names;
     private final Records<Id128, ScoreMetadata> metadata;
+    private final Records<Id128, Erasure> erasures;
     private final SortedRecords<PlayerName> byLeaderboard;
 
     /** The number of a leaderboard, and a {@link Player#member}. */
@@ -29,7 +31,14 @@ public final class Profiles {
                 RecordTable.of("leaderboard-score-metadata", Id128.class, ScoreMetadata.class);
     }
 
+    /** The newest erasure of a user, whose id is kept only as a hash. */
+    public record Erasure(Id128 user, int tenant, long sequence) {
+        public static final RecordTable<Id128, Erasure> ROWS =
+                RecordTable.of("leaderboard-erasures", Id128.class, Erasure.class);
+    }
+
     public Profiles(TableSource source) {
+        this.erasures = Erasure.ROWS.in(source);
         this.names = PlayerName.ROWS.in(source);
         this.metadata = ScoreMetadata.ROWS.in(source);
         this.byLeaderboard = names.sortedBy(row -> row.holder.leaderboard);
@@ -68,6 +77,17 @@ public final class Profiles {
     public void remove(Leaderboard row, Player player) {
         removeName(new Holder(row.number(), player.member()));
         removeMetadata(row.member(player));
+    }
+
+    public void erase(Erasure erasure) {
+        erasures.put(erasure);
+    }
+
+    /** Whether the user was erased after the event at {@code sequence}. */
+    public boolean isErasedAfter(int tenant, String user, long sequence) {
+        return erasures.find(Hashes.ofTenantText(tenant, user))
+                .filter(row -> row.sequence > sequence)
+                .isPresent();
     }
 
     public boolean hasName(Holder holder) {
