@@ -1,48 +1,91 @@
 package io.windlass.server.restart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.resp.RunBatch;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.log.RestoreGap;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.simulation.SimulatedDisk;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A partition in the middle of an outcome that takes several frames. */
 class FrameChainTest {
-    private final LeaderboardFeature feature = new LeaderboardFeature();
-    private final Machine machine =
-            new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT, List.of(feature, FormatFeature.ONLY)).boot();
-    private final Partition partition = machine.partition();
-    private final List<Reply> replies = new ArrayList<>();
+    private static final int MEMBERS = 1_000;
+    private static final String NAME = "p".repeat(200);
+    private static final Limits.State FREQUENT_SNAPSHOTS = new Limits.State(1L << 30, 150, Long.MAX_VALUE);
 
-    @BeforeEach
-    void commitTheFirstFrame() {
-        machine.formatInUse(FormatFeature.NEWEST);
-        List<RespBatch.Line> lines = IntStream.range(0, 1_000)
-                .mapToObj(i -> new RespBatch.Line("ZADD", List.of("chess", "1", "p".repeat(200) + i)))
-                .toList();
-        long before = partition.committed().sequence();
-        partition.submit(feature, new RunBatch(new RespBatch(0, List.of(), List.of(), lines)), replies::add);
-        machine.runUntil(() -> partition.committed().sequence() > before);
-        assertEquals(List.of(), replies);
+    private final LeaderboardFeature feature = new LeaderboardFeature();
+    private final List<Reply> replies = new ArrayList<>();
+    private SimulatedDisk disk;
+    private Machine machine;
+
+    @Test
+    void aCrashAfterAnyFrameLeavesAllOrNothing() {
+        for (Limits.State state : List.of(Limits.State.DEFAULT, FREQUENT_SNAPSHOTS)) {
+            Set<Integer> sizes = new TreeSet<>();
+            for (int frames = 1; replies.isEmpty(); frames++) {
+                begin(state);
+                for (int i = 0; i < frames && replies.isEmpty(); i++) {
+                    commitAFrame();
+                }
+                crash();
+                machine.boot();
+                sizes.add(sizeRead());
+                assertFalse(machine.partition().isInStep());
+            }
+            assertEquals(Set.of(0, MEMBERS), sizes);
+            replies.clear();
+        }
+    }
+
+    @Test
+    void aRestoredNodeFinishesAlthoughItCrashesToo() throws IOException {
+        beginToApply();
+        crash();
+        long now = Instant.parse("2027-01-01T00:00:00Z").getEpochSecond();
+        RestoreGap.append(disk, machine.log(), TimeUnit.SECONDS.toNanos(now));
+        machine.boot();
+        commitAFrame();
+        assertTrue(size() < MEMBERS);
+        crash();
+        machine.boot();
+
+        assertEquals(MEMBERS, sizeRead());
+    }
+
+    @Test
+    void theHistoryOfAScoreFindsTheEventsOfTheChain() {
+        begin(Limits.State.DEFAULT);
+        machine.runUntil(() -> !replies.isEmpty());
+
+        Reply history = machine.call("GET /v1/leaderboards/{id}/users/{user}/history", "id", "chess", "user", "u0");
+
+        assertTrue(history.isAccepted(), history::toString);
     }
 
     @Test
     void aStopWaitsForTheLastFrame() {
+        beginToApply();
         List<Integer> repliesAtStop = new ArrayList<>();
-        partition.stop(() -> repliesAtStop.add(replies.size()));
+        machine.partition().stop(() -> repliesAtStop.add(replies.size()));
         machine.runUntil(() -> !repliesAtStop.isEmpty());
 
         assertEquals(List.of(1), repliesAtStop);
@@ -50,14 +93,59 @@ class FrameChainTest {
     }
 
     @Test
-    void readsGoOnWhenTheLeaderBeginsAgainInTheSameTerm() {
-        List<Reply> reads = new ArrayList<>();
-        partition.ask(feature, (state, now) -> new Finding.Found<>(Answer.done()), reads::add);
-        assertEquals(List.of(), reads);
+    void aLeaderThatBeginsAgainInTheSameTermFinishes() {
+        beginToApply();
+        machine.partition().refused();
+        long drained = machine.time().epochNanos() + TimeUnit.MILLISECONDS.toNanos(500);
+        machine.runUntil(() -> machine.time().epochNanos() > drained);
+        assertTrue(size() < MEMBERS);
 
-        partition.refused();
-        partition.settled(1);
+        machine.partition().settled(1);
+        machine.partition().leading(1);
 
-        assertEquals(1, reads.size());
+        assertEquals(MEMBERS, sizeRead());
+    }
+
+    private void begin(Limits.State state) {
+        disk = new SimulatedDisk(() -> 0);
+        machine = new Machine(disk, state, List.of(feature, FormatFeature.ONLY)).boot();
+        machine.formatInUse(FormatFeature.NEWEST);
+        List<RespBatch.Line> lines = new ArrayList<>();
+        IntStream.range(1, MEMBERS)
+                .forEach(i -> lines.add(new RespBatch.Line("ZADD", List.of("chess", "1", NAME + i))));
+        lines.add(0, new RespBatch.Line("ZADD", List.of("chess", "1", "u0")));
+        lines.add(new RespBatch.Line("ZADD", List.of("chess", "2", "u0")));
+        machine.partition().submit(feature, new RunBatch(new RespBatch(0, List.of(), List.of(), lines)), replies::add);
+    }
+
+    private void beginToApply() {
+        begin(Limits.State.DEFAULT);
+        machine.runUntil(() -> size() > 0);
+        assertEquals(List.of(), replies);
+    }
+
+    private void commitAFrame() {
+        long before = machine.partition().committed().sequence();
+        machine.runUntil(() -> machine.partition().committed().sequence() > before);
+    }
+
+    private void crash() {
+        disk.crash();
+        disk.restart();
+    }
+
+    private int size() {
+        Leaderboards state = machine.partition().committed(feature);
+        return state.find(BoardKeys.name(0, "chess")).map(state.view()::size).orElse(0);
+    }
+
+    /** The size that the first reader sees, once the chain has ended. */
+    private int sizeRead() {
+        List<Integer> seen = new ArrayList<>();
+        machine.partition().ask(feature, (state, now) -> new Finding.Found<>(Answer.done()), reply -> seen.add(size()));
+        machine.runUntil(() -> !seen.isEmpty()
+                && !machine.partition().committed(FormatFeature.ONLY).chain().isOpen());
+        assertEquals(size(), seen.get(0));
+        return seen.get(0);
     }
 }

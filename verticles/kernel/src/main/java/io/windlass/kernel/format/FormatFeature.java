@@ -12,7 +12,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
-/** Tracks the log format in every partition. */
+/** Tracks the log format and the {@link StagedChain} in every partition. */
 public final class FormatFeature implements Feature<Formats> {
     /** The only instance; the class is stateless. */
     public static final FormatFeature ONLY = new FormatFeature();
@@ -49,7 +49,7 @@ public final class FormatFeature implements Feature<Formats> {
 
     @Override
     public List<RowType<?>> tables() {
-        return List.of(Formats.ROWS);
+        return List.of(Formats.ROWS, StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS);
     }
 
     @Override
@@ -59,12 +59,12 @@ public final class FormatFeature implements Feature<Formats> {
 
     @Override
     public List<MessageType<Command<Formats>>> commands() {
-        return MessageTypes.of(RaiseFormat.class);
+        return MessageTypes.of(RaiseFormat.class, StagedChain.StageChain.class, StagedChain.EndChain.class);
     }
 
     @Override
     public List<MessageType<Event<Formats>>> events() {
-        return MessageTypes.of(FormatRaised.class);
+        return MessageTypes.of(FormatRaised.class, StagedChain.ChainStaged.class, StagedChain.ChainEnded.class);
     }
 
     @Override

@@ -16,12 +16,18 @@ public final class Formats {
     static final RowType<InUse> ROWS = new Layout();
 
     private final Rows<InUse> rows;
+    private final StagedChain chain;
 
     /** The format in which events are written. */
     record InUse(int format) {}
 
     Formats(TableSource source) {
         this.rows = source.rows(ROWS);
+        this.chain = new StagedChain(source);
+    }
+
+    public StagedChain chain() {
+        return chain;
     }
 
     /** The newest format that events are written in. */

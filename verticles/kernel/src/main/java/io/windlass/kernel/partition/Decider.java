@@ -237,9 +237,7 @@ final class Decider {
         if (outcome.isEmpty() || !(outcome.get() instanceof Outcome.Logged<S> logged)) {
             return outcome;
         }
-        if (!isWritable(logged.events())) {
-            logged = new Outcome.Logged<>(logged.fallback(), List.of(), logged.answer());
-        }
+        logged = orFallback(logged);
         if (logged.events().isEmpty() || !isWritable(logged.events())) {
             return Optional.of(Outcome.answered(FormatFeature.TOO_NEW));
         }
@@ -253,9 +251,19 @@ final class Decider {
             return Optional.of(Outcome.answered(builder.tooLarge()));
         }
         if (builder.count() == 0) {
-            chain.begin(waiting, logged);
+            chain.begin(
+                    waiting,
+                    logged,
+                    later -> orFallback(
+                            (Outcome.Logged<S>) fetching.decide(waiting, later).orElseThrow()));
         }
         return Optional.empty();
+    }
+
+    private <S> Outcome.Logged<S> orFallback(Outcome.Logged<S> logged) {
+        return isWritable(logged.events())
+                ? logged
+                : new Outcome.Logged<>(logged.fallback(), List.of(), logged.answer());
     }
 
     private <S> boolean isWritable(List<Event<S>> events) {

@@ -9,6 +9,7 @@ import io.windlass.kernel.ports.Consensus.Proposal;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntSupplier;
 
@@ -50,7 +51,7 @@ final class FrameBuilder {
         this.inUse = inUse;
         this.limits = limits;
         this.bytesMax = bytesMax;
-        this.chain = new FrameChain(this);
+        this.chain = new FrameChain(this, codec, bytesMax);
     }
 
     void begin(int inPartition, long sequence, long time) {
@@ -99,6 +100,13 @@ final class FrameBuilder {
         }
         events.forEach(this::keep);
         return true;
+    }
+
+    /** The bytes that {@code events} would have in frames. */
+    <S> byte[] encode(List<Event<S>> events) {
+        sink.rewind(length);
+        events.forEach(this::write);
+        return Arrays.copyOfRange(sink.array(), length, sink.length());
     }
 
     private void write(Event<?> event) {
@@ -167,7 +175,7 @@ final class FrameBuilder {
      */
     DecidedFrame end(int term, long now) {
         sink.rewind(length);
-        Proposal events = new Proposal(firstSequence, timeNanos, count, chain.marked(sink.toBytes(), format));
+        Proposal events = new Proposal(firstSequence, timeNanos, count, sink.toBytes());
         return new DecidedFrame(term, events, types, takePromises(), now);
     }
 }

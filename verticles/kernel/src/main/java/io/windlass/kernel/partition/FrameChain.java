@@ -1,108 +1,145 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.format.StagedChain;
+import io.windlass.kernel.partition.events.EventCodec;
+import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * An outcome that takes consecutive frames. Its leader decides nothing between them, and every replica holds questions
- * back. If the leader fails, the frames that have committed stay.
+ * back. If the leader fails, the next one finishes the outcome from its {@link StagedChain}, or drops it if it has
+ * changed no row. Format 3 has no such copy: there, the frames that have committed stay.
  */
 final class FrameChain {
-    /** The flags in the header of a frame's first event. Since format 4, 1 says that the next frame continues it. */
-    private static final int FLAGS_AT = 7;
-
-    private static final int FORMAT = 4;
+    private static final int PART_BYTES_MAX = 24_000;
 
     private final FrameBuilder builder;
-
+    private final EventCodec codec;
+    private final int partBytes;
+    private final ArrayDeque<Unwritten<?>> unwritten = new ArrayDeque<>();
     private final List<HeldQuestion> held = new ArrayList<>();
-    private Optional<Unwritten<?>> unwritten = Optional.empty();
-    private boolean isOpen;
 
-    private record Unwritten<S>(WaitingCommand<S> waiting, ArrayDeque<Event<S>> events, Answer answer) {}
+    /** Empty if another leader began the chain. */
+    private Optional<Sender> sender = Optional.empty();
+
+    private record Unwritten<S>(Hosted<S> hosted, Event<S> event) {}
+
+    private record Sender(Consumer<Reply> onReply, Answer answer) {}
 
     private record HeldQuestion(Runnable ask, Consumer<Reply> onReply, long since) {}
 
-    FrameChain(FrameBuilder builder) {
+    FrameChain(FrameBuilder builder, EventCodec codec, int frameBytes) {
         this.builder = builder;
+        this.codec = codec;
+        this.partBytes = Math.min(PART_BYTES_MAX, frameBytes / 4);
     }
 
-    /** Takes over an outcome at the start of a frame. */
-    <S> void begin(WaitingCommand<S> waiting, Outcome.Logged<S> outcome) {
-        unwritten = Optional.of(new Unwritten<>(
-                waiting, new ArrayDeque<>(outcome.events()), outcome.answer().orElseThrow()));
+    /**
+     * Takes over an outcome at the start of a frame.
+     *
+     * @param decide decides the command again: events may name their sequences, which the copy moves back
+     */
+    <S> void begin(WaitingCommand<S> waiting, Outcome.Logged<S> outcome, Function<Moment, Outcome.Logged<S>> decide) {
+        Optional<Hosted<Formats>> formats = codec.formats().filter(any -> builder.takes(StagedChain.END));
+        Outcome.Logged<S> moved = outcome;
+        List<Event<Formats>> staging = List.of();
+        if (formats.isPresent()) {
+            int parts = builder.encode(outcome.events()).length / partBytes + 1;
+            Moment first = builder.next();
+            moved = decide.apply(new Moment(first.partition(), first.sequence() + parts, first.timeNanos()));
+            staging = StagedChain.staging(builder.encode(moved.events()), parts);
+        }
+        sender = Optional.of(new Sender(waiting.onReply(), moved.answer().orElseThrow()));
+        staging.forEach(event -> add(formats.orElseThrow(), event));
+        moved.events().forEach(event -> add(waiting.hosted(), event));
+        formats.ifPresent(hosted -> add(hosted, StagedChain.END));
+    }
+
+    /** Takes over the chain that the last leader has left open, if any. */
+    void resume() {
+        codec.formats().filter(hosted -> hosted.committed().chain().isOpen()).ifPresent(hosted -> {
+            StagedChain staged = hosted.committed().chain();
+            if (staged.applied() > 0) {
+                Source rest = new Source(staged.copy());
+                codec.skip(rest, staged.applied());
+                while (rest.remaining() > 0) {
+                    add(codec.read(rest));
+                }
+            }
+            add(hosted, StagedChain.END);
+        });
+    }
+
+    private <S> void add(EventCodec.Found<S> found) {
+        add(found.hosted(), found.event());
+    }
+
+    private <S> void add(Hosted<S> hosted, Event<S> event) {
+        unwritten.add(new Unwritten<>(hosted, event));
     }
 
     boolean isWriting() {
-        return unwritten.isPresent();
+        return !unwritten.isEmpty();
     }
 
     /** Fills the frame with the next events. */
     void write() {
-        unwritten.ifPresent(this::write);
-    }
-
-    private <S> void write(Unwritten<S> rest) {
-        S state = rest.waiting.hosted().decided();
-        while (!rest.events.isEmpty()) {
-            if (builder.room() <= 0 || !builder.add(rest.events.element())) {
-                return;
-            }
-            Event<S> event = rest.events.remove();
-            event.evolve(state, builder.last());
-            builder.countBusiness(event, state, builder.last());
+        if (!isWriting()) {
+            return;
         }
-        unwritten = Optional.empty();
-        // Earlier frames may have committed, so a refusal of this one must not invite a retry.
-        builder.promise(new Promise.Ready.Given(
-                reply -> rest.waiting.onReply().accept(reply.isAccepted() ? reply : Replies.outcomeUnknown()),
-                Reply.at(rest.answer, builder.last())));
+        while (isWriting() && builder.room() > 0 && builder.add(unwritten.element().event)) {
+            evolve(unwritten.remove());
+        }
+        codec.formats().ifPresent(hosted -> hosted.decided().chain().endFrame(builder.count()));
+        if (!isWriting()) {
+            // Earlier frames may have committed, so a refusal of this one must not invite a retry.
+            sender.ifPresent(to -> builder.promise(new Promise.Ready.Given(
+                    reply -> to.onReply.accept(reply.isAccepted() ? reply : Replies.outcomeUnknown()),
+                    Reply.at(to.answer, builder.last()))));
+            sender = Optional.empty();
+        }
     }
 
-    /** Gives up the unwritten events, because this replica leads no more. */
+    private <S> void evolve(Unwritten<S> one) {
+        one.event.evolve(one.hosted.decided(), builder.last());
+        builder.countBusiness(one.event, one.hosted.decided(), builder.last());
+    }
+
+    /** Leaves the unwritten events to the next leader. */
     void leave() {
-        unwritten.ifPresent(rest -> rest.waiting.onReply().accept(Replies.outcomeUnknown()));
-        unwritten = Optional.empty();
+        sender.ifPresent(to -> to.onReply.accept(Replies.outcomeUnknown()));
+        sender = Optional.empty();
+        unwritten.clear();
     }
 
-    /** Marks the events of a finished frame if more are to follow. */
-    byte[] marked(byte[] events, int format) {
-        if (isWriting() && format >= FORMAT) {
-            events[FLAGS_AT] = 1;
-        }
-        return events;
-    }
-
-    /** Follows the committed frames. */
-    void committed(Consensus.Proposal frame) {
-        isOpen = frame.count() > 0 && frame.bytes()[FLAGS_AT] == 1;
-    }
-
-    /** Ends a chain that was cut off. A leader may begin again in the same term, after a refused frame. */
+    /** Asks the held questions again. */
     void release() {
-        isOpen = false;
-        releaseIfComplete();
+        List<HeldQuestion> all = List.copyOf(held);
+        held.clear();
+        all.forEach(one -> one.ask.run());
     }
 
-    /** Asks the held questions. */
     void releaseIfComplete() {
-        if (!isOpen() && !held.isEmpty()) {
-            List<HeldQuestion> all = List.copyOf(held);
-            held.clear();
-            all.forEach(one -> one.ask.run());
+        if (!held.isEmpty() && !isOpen()) {
+            release();
         }
     }
 
     /** Whether the committed rows show a part of an outcome. */
     boolean isOpen() {
-        return isOpen;
+        return codec.formats().isPresent()
+                && codec.formats().get().committed().chain().applied() > 0;
     }
 
     void hold(Runnable ask, Consumer<Reply> onReply, long since) {

@@ -251,6 +251,7 @@ public final class Partition implements Consensus.Listener {
             phase = Phase.LEADING;
             term = newTerm;
             decided = applied.end();
+            builder.chain.resume();
             inbox.elsewhere(false);
             inbox.addFirst(Genesis.commands(hosts, world.clock().monotonicNanos(), observer::ready));
         });
@@ -260,7 +261,6 @@ public final class Partition implements Consensus.Listener {
     @Override
     public void settled(int inTerm) {
         observer.reached(inTerm, applied.end().sequence(), digest());
-        builder.chain.release();
         inFlight.refuseLeft();
         leaveIfIdle();
     }
@@ -330,7 +330,6 @@ public final class Partition implements Consensus.Listener {
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {
         applied.prepare(events);
-        builder.chain.committed(events);
         if (inFlight.isOwn(inTerm, events)) {
             tables.commit();
         } else {

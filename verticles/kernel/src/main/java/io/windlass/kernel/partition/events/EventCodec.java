@@ -3,6 +3,7 @@ package io.windlass.kernel.partition.events;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -11,6 +12,7 @@ import io.windlass.kernel.rule.Notice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Events as bytes inside a frame, one after the other. Little-endian.
@@ -33,6 +35,7 @@ public final class EventCodec {
     private final Map<Integer, Integer> newest = new HashMap<>();
     private final Map<Integer, Integer> formats = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
+    private final Optional<Hosted<Formats>> formatState;
     private int newestFormat;
     private Known<?> last;
     private int writtenType = -1;
@@ -90,8 +93,19 @@ public final class EventCodec {
         }
     }
 
-    EventCodec(List<Hosted<?>> features) {
+    EventCodec(List<Hosted<?>> features, Optional<Hosted<Formats>> formatState) {
+        this.formatState = formatState;
         features.forEach(this::learn);
+    }
+
+    /** Empty if the partition tracks no format. */
+    public Optional<Hosted<Formats>> formats() {
+        return formatState;
+    }
+
+    /** Follows the last event of a frame that was applied to the committed rows. */
+    void endFrame(int events) {
+        formatState.ifPresent(hosted -> hosted.committed().chain().endFrame(events));
     }
 
     /** Appends {@code event} to {@code sink}. */

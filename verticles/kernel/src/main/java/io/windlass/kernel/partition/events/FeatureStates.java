@@ -48,7 +48,7 @@ public final class FeatureStates {
 
     /** A codec of the events of these features, for use by one thread. */
     public EventCodec newCodec() {
-        return new EventCodec(all);
+        return new EventCodec(all, formats);
     }
 
     @SuppressWarnings("unchecked")

@@ -75,6 +75,7 @@ public final class Redecision {
             }
             events.get(i).replay(moment);
         }
+        codec.endFrame(frame.count());
         tables.settled();
     }
 

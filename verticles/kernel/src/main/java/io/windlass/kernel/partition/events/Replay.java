@@ -50,6 +50,7 @@ public final class Replay {
                 codec.replay(source, new Moment(partition, sequence, events.timeNanos()));
             }
         }
+        codec.endFrame(events.count());
         tables.settled();
     }
 }
