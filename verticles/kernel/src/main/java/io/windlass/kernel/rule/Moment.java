@@ -4,7 +4,7 @@ package io.windlass.kernel.rule;
  * The position and time of an event in the log.
  *
  * @param partition the partition's number
- * @param sequence the event's number in its partition, from 1, without gaps
+ * @param sequence the event's number in its partition, from 1; only a restore leaves a gap
  * @param timeNanos the time of its frame, nanoseconds since 1970-01-01T00:00:00Z
  */
 public record Moment(int partition, long sequence, long timeNanos) {
