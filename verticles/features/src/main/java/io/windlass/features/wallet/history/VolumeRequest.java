@@ -46,7 +46,10 @@ public record VolumeRequest(
             long startAtNanos,
 
             @Described.CurrencyCode String currency,
-            @Property(example = "2") long count,
+
+            @Property(value = "The number of transfers.", example = "2")
+            long count,
+
             @Described.Amount String amount)
             implements RecordDocument {}
 }
