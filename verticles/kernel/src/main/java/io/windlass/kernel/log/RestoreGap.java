@@ -3,7 +3,6 @@ package io.windlass.kernel.log;
 import io.windlass.kernel.ports.Disk;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Lets a restored log go on beyond the numbers that its lost writes had. A backup cannot know these, so the clock
@@ -11,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class RestoreGap {
     private static final long ORIGIN_NANOS =
-            TimeUnit.SECONDS.toNanos(Instant.parse("2026-01-01T00:00:00Z").getEpochSecond());
+            Instant.parse("2026-01-01T00:00:00Z").getEpochSecond() * 1_000_000_000L;
 
     private static final int MICROS_PER_SEQUENCE = 5;
 
@@ -22,7 +21,7 @@ public final class RestoreGap {
 
     /** A number that grows by a million each second, and that JSON keeps exact. */
     public static long micros(long nowNanos) {
-        return TimeUnit.NANOSECONDS.toMicros(nowNanos - ORIGIN_NANOS);
+        return (nowNanos - ORIGIN_NANOS) / 1_000;
     }
 
     /** Appends a gap to a log that nobody writes, unless it is empty. Its next leader commits it. */

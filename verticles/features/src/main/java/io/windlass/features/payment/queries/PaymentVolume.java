@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** Adds up the succeeded payments of a tenant by the hour of their creation. The limit counts payments. */
 public record PaymentVolume(
@@ -25,7 +24,7 @@ public record PaymentVolume(
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
         implements Listing<Payment, PaymentVolume.Hour> {
-    private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long HOUR_NANOS = 3_600_000_000_000L;
 
     /** A page of sums. */
     public record Volume(

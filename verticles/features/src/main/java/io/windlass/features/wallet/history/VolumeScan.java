@@ -16,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /** One round of {@link TransferVolume} in one partition. Plain transfers are added up on the worker that reads them. */
 record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<Wallets, VolumeScan.Part> {
-    static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+    static final long HOUR_NANOS = 3_600_000_000_000L;
 
     /** The events of a round that need rows, and so take the time of the partition's loop. */
     private static final int ON_LOOP_MAX = 500;
