@@ -190,7 +190,7 @@ class BookingMutantsTest {
                         "payment/state/PaymentStanding",
                         "get(index).left() - debts.unassigned()",
                         "get(index).amount()",
-                        "more is refunded than was paid"),
+                        "refund-too-large"),
                 bug(
                         "the seller gets the fee as well",
                         "payment/charges/Income",
@@ -202,7 +202,7 @@ class BookingMutantsTest {
                         "payment/provider/StripeRequest",
                         "nowNanos - retry().firstNanos() > PLAN.totalNanos()",
                         "false",
-                        "the provider has another sum"),
+                        "does not come to rest"),
                 bug(
                         "a lost answer fails a payout",
                         "payment/payouts/PayoutEvent",
@@ -239,7 +239,7 @@ class BookingMutantsTest {
                         "payment/disputes/Disputes",
                         "after.in(Status.LOST) - before.in(Status.LOST)",
                         "0",
-                        "the provider has another sum"),
+                        "entitled"),
                 bug(
                                 "a payout does not wait for the balance transactions",
                                 "payment/state/Payout",
