@@ -147,6 +147,7 @@ class HotelContractTest {
         run.call("GET /v1/reservations/{reservation_id}", "reservation_id", dropped);
         run.call("GET " + hotel + "/reservations", "hotel_id", "h", "date", "2027-03-01");
         run.call("GET /v1/reservations", "email", "bo@example.org");
+        run.call("GET /v1/arrivals");
         assertEquals(
                 List.of(),
                 run.call("DELETE " + hotel + "/taxes", "hotel_id", "h").get("taxes"));
