@@ -12,6 +12,7 @@ def snake(name):
 wallet = WalletApi(ApiClient(Configuration(host=sys.argv[1])))
 for call in json.load(open(sys.argv[2])):
     method, arguments = getattr(wallet, snake(call["operation"]) + "_with_http_info"), call.get("parameters", {})
+    arguments = {"var_from" if name == "from" else name: value for name, value in arguments.items()}
     try:
         for name in dir(models):
             if name.endswith("Request") and snake(name) in method.__annotations__:
