@@ -22,6 +22,10 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     public static final Unavailable IN_FLIGHT = new Unavailable(
             Reason.OVERLOADED, "the outcome depends on requests in flight: send the same request again later");
 
+    /** The answer of a partition that a split has paused. */
+    public static final Unavailable SPLITTING =
+            new Unavailable(Reason.OVERLOADED, "the partition is splitting: send the same request again");
+
     /** The answer to a request that needs a damaged file, which the message of {@code cause} names. */
     public static Unavailable unreadable(Throwable cause) {
         return new Unavailable(Reason.REPLICA_BEHIND, "a file cannot be read: " + cause.getMessage());

@@ -49,4 +49,9 @@ public interface ChannelCommand<S extends ChannelState> extends Command<S> {
     static <S> Outcome<S> early(String missing) {
         return Outcome.answered(new Unavailable(Unavailable.Reason.OVERLOADED, missing + " has not arrived"));
     }
+
+    @Override
+    default boolean isContinuation() {
+        return true;
+    }
 }

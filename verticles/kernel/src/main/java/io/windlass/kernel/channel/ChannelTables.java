@@ -3,6 +3,7 @@ package io.windlass.kernel.channel;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -57,5 +58,10 @@ public final class ChannelTables {
                 format,
                 "Confirmed " + name,
                 source -> new Confirmed<>(Confirm.read(system, source)));
+    }
+
+    /** Adds the rules of these tables: a split waits for all messages, and its children begin new channels. */
+    public <S> Division<S> divide(Division<S> division) {
+        return division.drained(letters).cleared(peers);
     }
 }

@@ -42,4 +42,9 @@ record Confirm<S extends ChannelState>(int system, int to, long number) implemen
     static <S extends ChannelState> Confirm<S> read(int system, Source source) {
         return new Confirm<>(system, source.u32(), source.u64());
     }
+
+    @Override
+    public boolean isContinuation() {
+        return true;
+    }
 }

@@ -12,6 +12,7 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.signal.Signals;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -38,6 +39,11 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
 
     /** Its tables. */
     List<RowType<?>> tables();
+
+    /** How the rows of its tables divide when its group splits. A group with a table that has no rule does not split. */
+    default Division<S> division() {
+        return new Division<>();
+    }
 
     /** Creates the feature's state on top of the tables of {@code source}. */
     S state(TableSource source);

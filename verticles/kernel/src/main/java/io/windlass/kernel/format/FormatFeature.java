@@ -8,11 +8,13 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
-/** Tracks the log format and the {@link StagedChain} in every partition. */
+/** Tracks the log format, the {@link StagedChain} and the {@link SplitState} in every partition. */
 public final class FormatFeature implements Feature<Formats> {
     /** The only instance; the class is stateless. */
     public static final FormatFeature ONLY = new FormatFeature();
@@ -49,7 +51,8 @@ public final class FormatFeature implements Feature<Formats> {
 
     @Override
     public List<RowType<?>> tables() {
-        return List.of(Formats.ROWS, StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS);
+        return List.of(
+                Formats.ROWS, StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS, SplitState.ROWS, Forks.TABLE);
     }
 
     @Override
@@ -59,16 +62,34 @@ public final class FormatFeature implements Feature<Formats> {
 
     @Override
     public List<MessageType<Command<Formats>>> commands() {
-        return MessageTypes.of(RaiseFormat.class, StagedChain.StageChain.class, StagedChain.EndChain.class);
+        return MessageTypes.of(
+                RaiseFormat.class,
+                StagedChain.StageChain.class,
+                StagedChain.EndChain.class,
+                SplitState.MarkSplit.class,
+                SplitState.InspectSplit.class,
+                SplitState.Divide.class);
     }
 
     @Override
     public List<MessageType<Event<Formats>>> events() {
-        return MessageTypes.of(FormatRaised.class, StagedChain.ChainStaged.class, StagedChain.ChainEnded.class);
+        return MessageTypes.of(
+                FormatRaised.class,
+                StagedChain.ChainStaged.class,
+                StagedChain.ChainEnded.class,
+                SplitState.SplitMarked.class,
+                SplitState.Divided.class);
     }
 
     @Override
     public List<Endpoint<Formats>> endpoints() {
         return List.of();
+    }
+
+    @Override
+    public Division<Formats> division() {
+        return new Division<Formats>()
+                .copied(Formats.ROWS, SplitState.ROWS, Forks.TABLE)
+                .drained(StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS);
     }
 }

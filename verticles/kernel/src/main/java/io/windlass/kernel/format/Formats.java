@@ -17,6 +17,7 @@ public final class Formats {
 
     private final Rows<InUse> rows;
     private final StagedChain chain;
+    private final SplitState split;
 
     /** The format in which events are written. */
     record InUse(int format) {}
@@ -24,10 +25,15 @@ public final class Formats {
     Formats(TableSource source) {
         this.rows = source.rows(ROWS);
         this.chain = new StagedChain(source);
+        this.split = new SplitState(source);
     }
 
     public StagedChain chain() {
         return chain;
+    }
+
+    public SplitState split() {
+        return split;
     }
 
     /** The newest format that events are written in. */

@@ -154,6 +154,10 @@ public final class Wakeups {
             long now = version.applyAsLong(partition);
             lastTurnNanos = turnNanos;
             reset();
+            if (!partition.isDivided()) {
+                wakeAt(0);
+                return;
+            }
             if (now == seenVersion && deadline > clock.epochNanos()) {
                 wakeAt(deadline);
                 return;

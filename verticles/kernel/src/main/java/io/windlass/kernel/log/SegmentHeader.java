@@ -1,6 +1,7 @@
 package io.windlass.kernel.log;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.kernel.lineage.Lineage;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class SegmentHeader {
 
     static byte[] encode(int partition, long firstIndex) {
         ByteBuffer header = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        header.put(MAGIC).putInt(FORMAT).putInt(partition).putLong(firstIndex);
+        header.put(MAGIC).putInt(FORMAT).putInt(Lineage.root(partition)).putLong(firstIndex);
         header.putInt(CHECKED, Hashes.crc32c(header.array(), 0, CHECKED));
         return header.array();
     }

@@ -69,4 +69,9 @@ public interface RunCommand<S> extends Command<S> {
     default int bytes() {
         return 2 * run().bytes().length + 512;
     }
+
+    @Override
+    default boolean isContinuation() {
+        return true;
+    }
 }

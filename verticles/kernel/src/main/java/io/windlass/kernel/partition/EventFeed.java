@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.partition.events.EventCodec;
 import io.windlass.kernel.partition.events.EventLookup;
 import io.windlass.kernel.partition.events.EventReader;
@@ -20,14 +21,12 @@ import java.util.function.Consumer;
  * Reads committed events in order, as notices for external systems. Used on the partition's loop.
  */
 public final class EventFeed {
-    private final int partition;
     private final FeatureStates hosts;
     private final EventLookup lookup;
     private final Callbacks callbacks;
 
-    EventFeed(int partition, FeatureStates hosts, EventLookup lookup, Callbacks callbacks) {
+    EventFeed(FeatureStates hosts, EventLookup lookup, Callbacks callbacks) {
         this.hosts = hosts;
-        this.partition = partition;
         this.lookup = lookup;
         this.callbacks = callbacks;
     }
@@ -53,7 +52,7 @@ public final class EventFeed {
     private Batch batch(EventReader.Row row, boolean isBusiness) {
         List<EventSink.Told> all = new ArrayList<>();
         for (EventReader.Dated found : row.events()) {
-            all.addAll(told(found.event(), found.moment(partition), isBusiness));
+            all.addAll(told(found.event(), found.moment(lookup.ancestry()), isBusiness));
         }
         return new Batch(all, row.next() - 1);
     }
@@ -74,6 +73,11 @@ public final class EventFeed {
             callbacks.observer().requestFailed(e);
             return List.of();
         }
+    }
+
+    /** The partitions that have written the log. Any thread. */
+    public Ancestry ancestry() {
+        return lookup.ancestry();
     }
 
     public Decoder decoder() {
@@ -99,7 +103,8 @@ public final class EventFeed {
             codec.skip(source, skipped);
             int count = Math.min(max, frame.count() - skipped);
             for (int i = 0; i < count; i++) {
-                Moment moment = new Moment(partition, sequence + i, frame.timeNanos());
+                Moment moment =
+                        new Moment(lookup.ancestry().partitionAt(sequence + i), sequence + i, frame.timeNanos());
                 hosted.logged(codec.readShown(source), moment).ifPresent(reader);
             }
             return count;

@@ -20,4 +20,7 @@ sealed interface InboxItem permits WaitingCommand, PackedRun {
     default Object lane() {
         return InboxItem.class;
     }
+
+    /** See {@link io.windlass.kernel.rule.Command#isContinuation}. */
+    boolean isContinuation();
 }

@@ -81,6 +81,11 @@ final class PackedRun<S> implements InboxItem {
     }
 
     @Override
+    public boolean isContinuation() {
+        return packed instanceof IncomingRun<S>;
+    }
+
+    @Override
     public int commands() {
         return places.length;
     }

@@ -1,6 +1,8 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.SplitState;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.PackedCommands;
@@ -99,7 +101,7 @@ public final class Partition implements Consensus.Listener {
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         upkeep.archivist().whenMoved(inbox::forgetNear);
         this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
-        this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
+        this.decider = new Decider(hosts::isPaused, builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         this.decided = applied.end();
     }
@@ -129,6 +131,7 @@ public final class Partition implements Consensus.Listener {
     public void tick() {
         guarded(() -> {
             while (phase == Phase.LEADING
+                    && isDivided()
                     && upkeep.hasRoom(fetching::leaveAll)
                     && (inbox.hasNext() || builder.chain.isWriting())
                     && decider.hasRoom()
@@ -141,7 +144,7 @@ public final class Partition implements Consensus.Listener {
 
     /** Answers {@code question} from the committed rows. */
     public <S> void ask(Feature<S> feature, Question<S> question, Consumer<Reply> onReply) {
-        if (phase == Phase.RECOVERING || phase == Phase.STOPPED) {
+        if (phase == Phase.RECOVERING || phase == Phase.STOPPED || !isDivided()) {
             onReply.accept(Replies.notReady());
         } else if (builder.chain.isOpen()) {
             builder.chain.hold(
@@ -175,7 +178,7 @@ public final class Partition implements Consensus.Listener {
 
     /** The committed events, one after the other. */
     public EventFeed events() {
-        return new EventFeed(number, hosts, lookup, callbacks);
+        return new EventFeed(hosts, lookup, callbacks);
     }
 
     /** Removes and returns the runs of the frames that it has decided and committed. */
@@ -186,6 +189,16 @@ public final class Partition implements Consensus.Listener {
     /** Whether this replica decides. */
     public boolean isLeading() {
         return phase == Phase.LEADING;
+    }
+
+    /** Whether the rows are its own, and no longer those of its parent. Nothing is decided or read until then. */
+    public boolean isDivided() {
+        return hosts.generation() == Lineage.generation(number);
+    }
+
+    /** Whether a split lets it start no work. */
+    public boolean isPaused() {
+        return hosts.isPaused();
     }
 
     /** Whether this leader has proposed only some frames of an outcome. */
@@ -252,6 +265,9 @@ public final class Partition implements Consensus.Listener {
             term = newTerm;
             decided = applied.end();
             builder.chain.resume();
+            if (!isDivided()) {
+                divide();
+            }
             inbox.elsewhere(false);
             inbox.addFirst(Genesis.commands(hosts, world.clock().monotonicNanos(), observer::ready));
         });
@@ -326,6 +342,15 @@ public final class Partition implements Consensus.Listener {
         DecidedFrame frame = builder.end(term, world.clock().monotonicNanos());
         inFlight.add(frame);
         consensus.propose(term, frame.events());
+    }
+
+    /** The frame is not in flight as others are: it commits like a foreign one, past the pending layer. */
+    private void divide() {
+        builder.begin(number, decided.sequence() + 1, Math.max(world.clock().epochNanos(), decided.timeNanos() + 1));
+        builder.add(SplitState.divided(number));
+        decided = builder.last();
+        consensus.propose(
+                term, builder.end(term, world.clock().monotonicNanos()).events());
     }
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {

@@ -47,4 +47,9 @@ record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> o
             return 0;
         }
     }
+
+    @Override
+    public boolean isContinuation() {
+        return command.isContinuation();
+    }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.query;
 
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
@@ -21,6 +22,11 @@ import java.util.function.IntPredicate;
 public interface LoggedEvents<S> {
     /** The position of the newest event at the time the question was asked. */
     Moment newest();
+
+    /** The partitions that have written this log. */
+    default Ancestry ancestry() {
+        return Ancestry.none(newest().partition());
+    }
 
     /** The sequence of the oldest event that retention has kept. */
     default long oldest() {

@@ -91,4 +91,9 @@ public interface Command<S> {
     default boolean isAlwaysPlanned() {
         return false;
     }
+
+    /** Whether the command ends work that is in flight between partitions. Only those are decided while a split drains. */
+    default boolean isContinuation() {
+        return false;
+    }
 }

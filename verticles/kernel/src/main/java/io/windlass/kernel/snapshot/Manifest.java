@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  *   | crc32c u32 of everything before it
  * </pre>
  *
- * @param partition whose state it is
+ * @param partition that has begun the log of this state
  * @param last the newest frame in it
  * @param digest of the state
  * @param base the files it refers to

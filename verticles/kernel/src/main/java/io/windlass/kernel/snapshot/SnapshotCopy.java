@@ -2,6 +2,7 @@ package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.archive.ArchiveCopy;
 import io.windlass.kernel.archive.SealedFileInfo;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -26,7 +27,7 @@ public final class SnapshotCopy {
     /** Prepares a copy of the snapshots that belong to {@code log}. */
     public SnapshotCopy(ReadableDisk disk, LogSettings log, CopyTarget target) {
         this.files = new SnapshotFiles(disk, log);
-        this.partition = log.partition();
+        this.partition = Lineage.root(log.partition());
         this.target = target;
         this.archive = new ArchiveCopy(disk, log.directory(), target);
     }

@@ -2,6 +2,7 @@ package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.archive.Archive;
 import io.windlass.kernel.archive.SealedFileInfo;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History.Begin;
 import io.windlass.kernel.log.LogReader;
@@ -63,7 +64,7 @@ public final class Snapshots {
 
     private Snapshots(Disk disk, LogReader log, Archive archive, LogSettings place, int keptMax) {
         this.keptMax = keptMax;
-        this.partition = log.settings().partition();
+        this.partition = Lineage.root(log.settings().partition());
         this.disk = disk;
         this.archive = archive;
         this.files = new SnapshotStore(disk, place);

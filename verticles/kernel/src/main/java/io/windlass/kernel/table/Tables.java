@@ -70,6 +70,11 @@ public final class Tables {
             }
 
             @Override
+            public <R> Optional<Rows<R>> foreignRows(RowType<R> type) {
+                return Optional.ofNullable(tables.get(type.name())).map(table -> typed(table.decided()));
+            }
+
+            @Override
             public ByteStore bytes() {
                 return decidedBytes;
             }

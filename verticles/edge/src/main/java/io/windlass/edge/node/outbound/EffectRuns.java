@@ -44,7 +44,11 @@ public final class EffectRuns {
                 if (effects == null) {
                     effects = new EffectRun<>(new LedFeature<>(partition, feature, deadlines), onThisLoop);
                 }
-                effects.tick();
+                if (here.isPaused()) {
+                    deadlines.get().again();
+                } else {
+                    effects.tick();
+                }
             }
         });
     }

@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -217,5 +218,14 @@ public final class EventCodec {
             formats.merge(type.number(), type.format(), Math::max);
             newestFormat = Math.max(newestFormat, type.format());
         }
+    }
+
+    /** The ancestor of {@code partition}, or itself, that has logged the next frame for the committed rows. */
+    int writer(int partition) {
+        return Lineage.in(
+                formatState.isEmpty()
+                        ? 0
+                        : formatState.get().committed().split().forks().generation(),
+                partition);
     }
 }

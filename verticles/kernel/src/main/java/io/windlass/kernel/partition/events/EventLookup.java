@@ -3,6 +3,7 @@ package io.windlass.kernel.partition.events;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogReader;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  */
 public final class EventLookup {
     private final int partition;
+    private final FeatureStates hosts;
     private final PartitionPorts world;
     private final LogReader log;
     private final Consensus consensus;
@@ -43,6 +45,8 @@ public final class EventLookup {
     /** A cached copy of the index for the history loop, dropped when the index changes. */
     private Optional<History> frozen = Optional.empty();
 
+    private volatile Ancestry ancestry;
+
     /**
      * @param reader supplies the log settings; this class opens its own reader
      * @param consensus repairs damage, after which a read is tried once more
@@ -56,6 +60,8 @@ public final class EventLookup {
             Consumer<Throwable> onError,
             PartitionObserver observer) {
         this.partition = reader.settings().partition();
+        this.hosts = hosts;
+        this.ancestry = Ancestry.none(partition);
         this.consensus = consensus;
         this.world = world;
         this.log = new LogReader(world.disk(), reader.settings());
@@ -81,6 +87,12 @@ public final class EventLookup {
     /** Restores the segment list from a snapshot. */
     public void restore(List<History.Begin> segments) {
         history.restore(segments);
+        ancestry = hosts.ancestry(partition);
+    }
+
+    /** The partitions that have written the log. Any thread. */
+    public Ancestry ancestry() {
+        return ancestry;
     }
 
     /** The segments so far. */
@@ -146,6 +158,9 @@ public final class EventLookup {
             recent.add(frame);
         }
         history.add(first, place);
+        if (ancestry.ends().size() != hosts.generation()) {
+            ancestry = hosts.ancestry(partition);
+        }
         frozen = Optional.empty();
     }
 
@@ -175,7 +190,7 @@ public final class EventLookup {
         }
         read(
                 index -> events.read(index, sequence),
-                found -> receiver.found(found.event(), found.moment(partition)),
+                found -> receiver.found(found.event(), found.moment(ancestry)),
                 away -> otherwise.accept(expired(sequence).or(() -> away)),
                 problem -> fail(problem, sequence));
     }
@@ -225,7 +240,7 @@ public final class EventLookup {
         read(
                 index -> {
                     events.remember(frames);
-                    return trace.read(new FeatureLog<>(hosted, events, kept, index, newest));
+                    return trace.read(new FeatureLog<>(hosted, events, kept, index, newest, ancestry));
                 },
                 receiver,
                 otherwise,

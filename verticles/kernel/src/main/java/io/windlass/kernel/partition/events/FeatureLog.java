@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition.events;
 
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.query.LoggedEvents;
@@ -11,11 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** The log as a feature reads it, on the history loop. */
-record FeatureLog<S>(Hosted<S> hosted, EventReader events, KeptEvents kept, History index, Moment newest)
+record FeatureLog<S>(
+        Hosted<S> hosted, EventReader events, KeptEvents kept, History index, Moment newest, Ancestry ancestry)
         implements LoggedEvents<S> {
 
     private Optional<Logged<S>> typed(EventReader.Dated found) {
-        return hosted.logged(found.event(), found.moment(newest.partition()));
+        return hosted.logged(found.event(), found.moment(ancestry));
     }
 
     @Override
@@ -30,7 +32,7 @@ record FeatureLog<S>(Hosted<S> hosted, EventReader events, KeptEvents kept, Hist
     @Override
     public Moment moment(long sequence) {
         try {
-            return new Moment(newest.partition(), sequence, events.timeNanos(index, sequence));
+            return new Moment(ancestry.partitionAt(sequence), sequence, events.timeNanos(index, sequence));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -80,7 +82,7 @@ record FeatureLog<S>(Hosted<S> hosted, EventReader events, KeptEvents kept, Hist
         try {
             EventReader.Row row = events.readOn(index, sequence, max, isSkipped);
             for (EventReader.Dated found : row.events()) {
-                Moment moment = found.moment(newest.partition());
+                Moment moment = found.moment(ancestry);
                 reader.accept(new Facts<>(moment, state -> found.event().businessEvents(moment)));
             }
             return row.next();

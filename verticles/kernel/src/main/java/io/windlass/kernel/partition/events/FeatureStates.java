@@ -6,8 +6,11 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.format.SplitState;
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
@@ -36,6 +39,10 @@ public final class FeatureStates {
             published.put(feature, 0L);
         }
         this.formats = features.contains(FormatFeature.ONLY) ? Optional.of(of(FormatFeature.ONLY)) : Optional.empty();
+        formats.ifPresent(hosted -> {
+            hosted.decided().split().attach(new AllFeatures());
+            hosted.committed().split().attach(new AllFeatures());
+        });
     }
 
     public List<Hosted<?>> all() {
@@ -102,6 +109,34 @@ public final class FeatureStates {
         if (published.put(feature, number) != number) {
             SharedTable table = feature.shared(hosted.committed());
             observer.published(table);
+        }
+    }
+
+    /** The ancestry of the partition with this number, as far as the committed rows have come. */
+    public Ancestry ancestry(int partition) {
+        return formats.map(hosted -> hosted.committed().split().forks().ancestry(partition))
+                .orElseGet(() -> Ancestry.none(partition));
+    }
+
+    /** The generation of the committed rows. */
+    public int generation() {
+        return formats.isEmpty() ? 0 : formats.get().committed().split().forks().generation();
+    }
+
+    /** Whether a split has paused the decided rows. */
+    public boolean isPaused() {
+        return formats.isPresent() && formats.get().decided().split().isPaused();
+    }
+
+    private final class AllFeatures implements SplitState.Features {
+        @Override
+        public boolean areDrained() {
+            return all.stream().allMatch(hosted -> hosted.isDrained(tables.committed()));
+        }
+
+        @Override
+        public void divide(Fork fork) {
+            all.forEach(hosted -> hosted.divide(tables.committed(), fork));
         }
     }
 }

@@ -4,6 +4,8 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents.Logged;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.Tables;
 import java.util.BitSet;
 import java.util.Optional;
@@ -35,5 +37,13 @@ public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier
     @SuppressWarnings("unchecked")
     public Optional<Logged<S>> logged(EventCodec.Found<?> found, Moment moment) {
         return typed(found).map(event -> new Logged<>(found.name(), event, (Event<S>) found.stored(), moment));
+    }
+
+    boolean isDrained(TableSource source) {
+        return feature.division().isDrained(committed, source);
+    }
+
+    void divide(TableSource source, Fork fork) {
+        feature.division().apply(committed, source, fork);
     }
 }

@@ -69,7 +69,7 @@ public final class Redecision {
         }
         int decided = 0;
         for (int i = 0; i < events.size(); i++) {
-            Moment moment = new Moment(partition, frame.firstSequence() + i, frame.timeNanos());
+            Moment moment = new Moment(codec.writer(partition), frame.firstSequence() + i, frame.timeNanos());
             if (i == decided) {
                 decided += decide(events.get(i), events.subList(i, events.size()), moment);
             }

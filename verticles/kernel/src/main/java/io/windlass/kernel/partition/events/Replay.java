@@ -44,6 +44,7 @@ public final class Replay {
     public void frame(Consensus.Proposal events) {
         frames++;
         applied += events.count();
+        int writer = codec.writer(partition);
         Source source = new Source(events.bytes());
         for (int from = 0; from < events.count(); from += GROUP) {
             int size = Math.min(GROUP, events.count() - from);
@@ -54,7 +55,7 @@ public final class Replay {
             source.position(start);
             for (int i = 0; i < size; i++) {
                 long sequence = events.firstSequence() + from + i;
-                codec.replay(source, new Moment(partition, sequence, events.timeNanos()));
+                codec.replay(source, new Moment(writer, sequence, events.timeNanos()));
             }
         }
         codec.endFrame(events.count());

@@ -1,0 +1,183 @@
+package io.windlass.kernel.format;
+
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.split.Forks;
+import io.windlass.kernel.table.TableSource;
+import java.util.Optional;
+
+/**
+ * The part of a partition in a split of its group, see {@link io.windlass.kernel.split}. The lowest partition decides.
+ *
+ * <pre>
+ * every partition   OPEN --> PAUSED --> OPEN                    or its children begin
+ * the lowest        OPEN --> PAUSED --> ABORTING --> OPEN
+ *                                  \-> DECIDED                  its children begin
+ * </pre>
+ */
+public final class SplitState {
+    /** The members of the answer to {@link MarkSplit} and {@link InspectSplit}. */
+    public static final String ATTEMPT = "attempt";
+
+    public static final String STAGE = "stage";
+    public static final String DRAINED = "drained";
+
+    static final RecordTable<Integer, Progress> ROWS = RecordTable.of("split-progress", Integer.class, Progress.class);
+
+    private static final int ONLY = 1;
+
+    private final Records<Integer, Progress> progress;
+    private final Forks forks;
+    private Optional<Features> features = Optional.empty();
+
+    /** The stages of one attempt, in their order. */
+    public enum Stage implements StoredCode {
+        PAUSED(1),
+        DECIDED(2),
+        /** Commands are decided again, and other partitions may still be paused. */
+        ABORTING(3),
+        OPEN(4);
+
+        private final int code;
+
+        Stage(int code) {
+            this.code = code;
+        }
+
+        @Override
+        public int code() {
+            return code;
+        }
+    }
+
+    /** The committed rows of all features of the partition. */
+    public interface Features {
+        boolean areDrained();
+
+        void divide(Fork fork);
+    }
+
+    /** {@code partitions} is the count after the split. */
+    record Progress(int id, long attempt, Stage stage, int partitions) {}
+
+    /** Moves an attempt on, or begins a later one. A late or repeated command changes nothing. */
+    @Message(value = 0x0F05, format = 4)
+    public record MarkSplit(long attempt, Stage stage, int partitions) implements RecordCommand<Formats>, FreesSpace {
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Formats> decide(Formats state, Moment moment) {
+            Progress now = state.split().now();
+            boolean isNext = now.stage != Stage.DECIDED
+                    && (attempt == now.attempt
+                            ? stage.compareTo(now.stage) > 0
+                            : attempt > now.attempt && stage != Stage.DECIDED);
+            return isNext
+                    ? Outcome.logged(new SplitMarked(this))
+                    : Outcome.answered(state.split().answer());
+        }
+    }
+
+    @Message(value = 0x0F85, format = 4)
+    record SplitMarked(MarkSplit cause) implements RecordEvent<Formats> {
+        @Override
+        public void evolve(Formats state, Moment moment) {
+            state.split().progress.put(new Progress(ONLY, cause.attempt, cause.stage, cause.partitions));
+        }
+
+        @Override
+        public Answer answer(Formats state, Moment moment) {
+            return state.split().answer();
+        }
+    }
+
+    /** Asks the leader for the stage, and whether its features are drained. The reply has its newest position. */
+    @Message(value = 0x0F06, format = 4)
+    public record InspectSplit() implements RecordCommand<Formats>, FreesSpace {
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Formats> decide(Formats state, Moment moment) {
+            return Outcome.answered(state.split().answer());
+        }
+    }
+
+    @Message(value = 0x0F07, format = 4)
+    record Divide(int partition) implements RecordCommand<Formats> {
+        @Override
+        public Outcome<Formats> decide(Formats state, Moment moment) {
+            return Outcome.logged(new Divided(this));
+        }
+    }
+
+    /** The first event of a child. It has a frame of its own, and only ever changes committed rows. */
+    @Message(value = 0x0F87, format = 4)
+    record Divided(Divide cause) implements RecordEvent<Formats> {
+        @Override
+        public void evolve(Formats state, Moment moment) {
+            SplitState split = state.split();
+            Fork fork = Fork.of(cause.partition, split.now().partitions, moment.sequence() - 1);
+            split.forks.add(fork);
+            split.progress.remove(ONLY);
+            split.features.orElseThrow().divide(fork);
+        }
+    }
+
+    SplitState(TableSource source) {
+        this.progress = ROWS.in(source);
+        this.forks = new Forks(source);
+    }
+
+    /** The event with which a child begins. */
+    public static Event<Formats> divided(int partition) {
+        return new Divided(new Divide(partition));
+    }
+
+    /** Call once, before any event. */
+    public void attach(Features all) {
+        features = Optional.of(all);
+    }
+
+    public Forks forks() {
+        return forks;
+    }
+
+    public Stage stage() {
+        return progress.count() == 0 ? Stage.OPEN : now().stage;
+    }
+
+    /** Whether only continuations are decided. */
+    public boolean isPaused() {
+        return stage().compareTo(Stage.DECIDED) <= 0;
+    }
+
+    private Progress now() {
+        return progress.find(ONLY).orElse(new Progress(ONLY, 0, Stage.OPEN, 0));
+    }
+
+    private Answer answer() {
+        Progress now = now();
+        boolean isDrained = isPaused() && features.orElseThrow().areDrained();
+        return Answer.done(out -> {
+            out.number(ATTEMPT, now.attempt);
+            out.number(STAGE, now.stage.ordinal());
+            out.number(DRAINED, isDrained ? 1 : 0);
+        });
+    }
+}

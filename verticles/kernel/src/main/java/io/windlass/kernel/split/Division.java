@@ -1,0 +1,128 @@
+package io.windlass.kernel.split;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Says how the rows of a feature's tables divide in a split. Each child begins with all rows of its parent, and applies
+ * the rules in their order to its committed rows. A group splits only if every table has a rule.
+ *
+ * <p>The result depends on the rows and the {@link Fork} alone, since each replica and each replay computes it. An heir
+ * must keep what the events of its ancestors need to be read.
+ *
+ * @param <S> the state of the feature
+ */
+public final class Division<S> {
+    private final Set<String> tables = new HashSet<>();
+    private final List<Step<S>> steps = new ArrayList<>();
+    private final List<BiPredicate<S, TableSource>> conditions = new ArrayList<>();
+
+    private interface Step<S> {
+        void apply(S state, TableSource source, Fork fork);
+    }
+
+    /** Both children keep all rows: the tables are shared, or append-only, so that foreign rows are never asked for. */
+    public Division<S> copied(RowType<?>... types) {
+        for (RowType<?> type : types) {
+            Invariant.hold(tables.add(type.name()), "the table " + type.name() + " divides twice");
+        }
+        return this;
+    }
+
+    /** The split waits until the tables are empty. Continuations alone must empty them, and soon. */
+    public Division<S> drained(RowType<?>... types) {
+        for (RowType<?> type : types) {
+            conditions.add((state, source) -> source.rows(type).count() == 0);
+        }
+        return copied(types);
+    }
+
+    /** The split waits until a condition holds, as for {@link #drained}. */
+    public Division<S> awaiting(Predicate<S> isDrained) {
+        conditions.add((state, source) -> isDrained.test(state));
+        return this;
+    }
+
+    /** A row goes to the partition of its route. */
+    public <K, R> Division<S> routed(RecordTable<K, R> table, Function<R, Route> route) {
+        return kept(table, (state, row, fork) -> fork.owns(route.apply(row)));
+    }
+
+    /** All rows go to the heir, as those of the lowest partition do. */
+    public Division<S> inherited(RecordTable<?, ?>... types) {
+        for (RecordTable<?, ?> table : types) {
+            kept(table, (state, row, fork) -> fork.isHeir());
+        }
+        return this;
+    }
+
+    /** Chooses the rows of a child. */
+    @FunctionalInterface
+    public interface Keeper<S, R> {
+        boolean keeps(S state, R row, Fork fork);
+    }
+
+    /** A child keeps the rows that {@code keeper} chooses. */
+    public <K, R> Division<S> kept(RecordTable<K, R> table, Keeper<S, R> keeper) {
+        steps.add((state, source, fork) -> {
+            Records<K, R> rows = table.in(source);
+            // The last row fills the place of a removed one.
+            for (int place = (int) rows.count() - 1; place >= 0; place--) {
+                R row = rows.at(place);
+                if (!keeper.keeps(state, row, fork)) {
+                    rows.remove(table.keyOf(row));
+                }
+            }
+        });
+        return copied(table);
+    }
+
+    /** Neither child keeps a row. The table has neither texts nor numbers, and a key of one word. */
+    public Division<S> cleared(RowType<?> type) {
+        steps.add((state, source, fork) -> {
+            Rows<?> rows = source.rows(type);
+            while (rows.count() > 0) {
+                rows.remove(Key.of(rows.wordAt(0, 0)));
+            }
+        });
+        return copied(type);
+    }
+
+    /** {@code rule} changes the tables, for example to add up counters again. */
+    public Division<S> by(BiConsumer<S, Fork> rule, RowType<?>... types) {
+        steps.add((state, source, fork) -> rule.accept(state, fork));
+        return copied(types);
+    }
+
+    /** The names of those among {@code types} that have no rule. */
+    public List<String> missing(List<RowType<?>> types) {
+        return types.stream()
+                .map(RowType::name)
+                .filter(name -> !tables.contains(name))
+                .toList();
+    }
+
+    /** Whether nothing of the feature is in flight. */
+    public boolean isDrained(S committed, TableSource source) {
+        return conditions.stream().allMatch(condition -> condition.test(committed, source));
+    }
+
+    /** Makes the committed rows of a parent those of a child. */
+    public void apply(S committed, TableSource source, Fork fork) {
+        steps.forEach(step -> step.apply(committed, source, fork));
+    }
+}

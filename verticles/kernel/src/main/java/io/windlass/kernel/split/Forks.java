@@ -1,0 +1,58 @@
+package io.windlass.kernel.split;
+
+import io.windlass.base.check.Invariant;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The splits that have led to a partition, as its rules see them. */
+public final class Forks {
+    public static final RowType<?> TABLE = Fork.ROWS;
+
+    private final Optional<Records<Integer, Fork>> rows;
+
+    /** There are none where the partition does not track its format. */
+    public Forks(TableSource source) {
+        this.rows = source.foreignRows(Fork.ROWS).map(present -> Fork.ROWS.in(source));
+    }
+
+    /** The generation that the rows belong to. */
+    public int generation() {
+        return rows.isEmpty() ? 0 : (int) rows.get().count();
+    }
+
+    /** The split that has made the partition. */
+    public Optional<Fork> newest() {
+        return generation() == 0 ? Optional.empty() : Optional.of(fork(generation()));
+    }
+
+    /** The ancestry of the partition with this number. */
+    public Ancestry ancestry(int partition) {
+        return new Ancestry(
+                partition,
+                IntStream.rangeClosed(1, generation())
+                        .mapToObj(one -> fork(one).sequence())
+                        .toList());
+    }
+
+    /** The present partition of an id that lived in the partition {@code stored}. */
+    public int follow(int stored, int tenant, String id) {
+        return Lineage.generation(stored) >= generation()
+                ? stored
+                : fork(generation()).partitionOf(tenant, id);
+    }
+
+    /** Records a split, before the features divide their rows. */
+    public void add(Fork fork) {
+        Invariant.hold(fork.generation() == generation() + 1, "a split skips a generation");
+        rows.orElseThrow().put(fork);
+    }
+
+    private Fork fork(int generation) {
+        return rows.orElseThrow().find(generation).orElseThrow();
+    }
+}
