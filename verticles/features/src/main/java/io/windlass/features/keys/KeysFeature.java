@@ -13,6 +13,7 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -112,5 +113,10 @@ public final class KeysFeature implements Feature<Keys> {
         KeysCommand command = new KeysCommand.RecordAction(
                 caller.tenant(), caller.keyId(), action.substring(0, action.offsetByCodePoints(0, length)), status);
         return KeysPlans.change(command);
+    }
+
+    @Override
+    public Division<Keys> division() {
+        return new Division<Keys>().inherited(StoredKey.ROWS, Keys.Head.ROWS, Keys.Tally.ROWS);
     }
 }

@@ -11,6 +11,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -84,5 +85,10 @@ public final class UsersFeature implements Feature<Users> {
     @Override
     public SharedTable shared(Users committed) {
         return sharedNumber(committed) == 0 ? Feature.super.shared(committed) : committed.table();
+    }
+
+    @Override
+    public Division<Users> division() {
+        return new Division<Users>().inherited(Users.ROWS, Users.COUNTS);
     }
 }

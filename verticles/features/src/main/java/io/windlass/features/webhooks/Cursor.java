@@ -1,5 +1,6 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Moment;
@@ -69,5 +70,14 @@ record Cursor(
 
     Cursor started(Moment moment, boolean adopted) {
         return new Cursor(webhook, moment.sequence(), adopted, expired, places, ends);
+    }
+
+    /** The same cursor on the partitions of a later generation. */
+    Cursor in(int generation) {
+        List<Moment> seen = ends.stream()
+                .flatMap(end -> Lineage.descendants(end.partition(), generation)
+                        .mapToObj(child -> new Moment(child, end.sequence(), end.timeNanos())))
+                .toList();
+        return new Cursor(webhook, version, isAdopted, expired, Place.in(generation, places), seen);
     }
 }

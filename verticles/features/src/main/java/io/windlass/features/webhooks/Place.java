@@ -1,5 +1,6 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.lineage.Lineage;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,5 +32,18 @@ record Place(int partition, long sequence, int rows) {
 
     static String cut(List<Place> places) {
         return places.stream().map(Place::text).collect(Collectors.joining(","));
+    }
+
+    /** The same points in the logs of a generation, which is not before theirs. */
+    static List<Place> in(int generation, List<Place> places) {
+        return places.stream()
+                .flatMap(place ->
+                        Lineage.descendants(place.partition, generation).mapToObj(place::on))
+                .toList();
+    }
+
+    /** The same point in the log of an ancestor or a descendant. */
+    Place on(int relative) {
+        return new Place(relative, sequence, rows);
     }
 }

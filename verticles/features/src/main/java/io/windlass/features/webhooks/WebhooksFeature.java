@@ -15,6 +15,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -115,5 +116,24 @@ public final class WebhooksFeature implements Feature<Webhooks> {
             out.text("event", announcement.event());
             out.object("data", announcement.data());
         });
+    }
+
+    /** All webhooks live in the lowest partition, and only it is asked for the id of a message. */
+    @Override
+    public Division<Webhooks> division() {
+        return new Division<Webhooks>()
+                .inherited(
+                        Webhook.ROWS,
+                        Webhook.Book.ROWS,
+                        Delivery.ROWS,
+                        Webhooks.Line.ROWS,
+                        Standing.ROWS,
+                        Cursor.ROWS,
+                        Tally.ROWS)
+                .copied(Webhooks.IDS)
+                .by((state, fork) -> state.all()
+                        .forEach(webhook -> state.cursors
+                                .find(webhook.id())
+                                .ifPresent(cursor -> state.cursors.put(cursor.in(fork.generation())))));
     }
 }

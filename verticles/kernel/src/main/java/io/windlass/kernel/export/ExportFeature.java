@@ -7,6 +7,7 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -57,5 +58,11 @@ public final class ExportFeature implements Feature<Exports> {
     @Override
     public List<Endpoint<Exports>> endpoints() {
         return List.of();
+    }
+
+    /** A sink's position is the same point in the log of both children. */
+    @Override
+    public Division<Exports> division() {
+        return new Division<Exports>().copied(Exports.ROWS);
     }
 }
