@@ -154,6 +154,7 @@ final class Node {
 
     private NodePartitions partitions() {
         return new NodePartitions(
+                disk,
                 counts,
                 new Replicas(
                         config,

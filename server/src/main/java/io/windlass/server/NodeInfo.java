@@ -70,7 +70,7 @@ final class NodeInfo implements NodeStatus {
                         .filter(others -> others.isReachable(name))
                         .isPresent());
         PlacementMeters.register(registry, partitions);
-        this.figures = new LiveFigures(registry, config.money().partitions(), budget.features());
+        this.figures = new LiveFigures(registry, () -> config.money().numbers(), budget.features());
     }
 
     /** Records the bound port of the binary protocol. */

@@ -13,6 +13,8 @@ import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.AnswerTimes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.replica.PartitionMeters;
 import io.windlass.server.replica.ReplicaStatus;
@@ -137,7 +139,8 @@ class LiveFiguresTest {
     }
 
     private JsonObject told(int partitions) {
-        return new JsonObject(JsonWriter.write(new LiveFigures(registry, partitions, Features.all())));
+        return new JsonObject(JsonWriter.write(
+                new LiveFigures(registry, new PartitionGroup(GroupKind.MONEY, partitions)::numbers, Features.all())));
     }
 
     private JsonObject partition(int index, int partitions) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,10 +40,10 @@ public final class ClusterVerbs extends Subcommand {
     }
 
     static final class MoveOptions {
-        @Option(names = "--dry-run", description = "only list the moves")
+        @Option(names = "--dry-run", description = "only show what would change")
         private boolean isDryRun;
 
-        @Option(names = "--no-wait", description = "return before the moves have ended")
+        @Option(names = "--no-wait", description = "return before the change has ended")
         private boolean isDetached;
     }
 
@@ -120,6 +121,42 @@ public final class ClusterVerbs extends Subcommand {
         if (move(node, "/rebalance?", options)) {
             awaitMoves(node);
         }
+    }
+
+    @Command(name = "split", description = "Doubles the partitions of a group.")
+    void split(
+            @Parameters(index = "0", paramLabel = "GROUP", description = "money or live") String group,
+            @Parameters(index = "1", paramLabel = "COUNT", description = "twice the present number") int count,
+            @Mixin TargetOptions target,
+            @Mixin MoveOptions options)
+            throws IOException, InterruptedException {
+        NodeApi node = target.connect(terminal());
+        JsonObject answer = node.send(
+                "POST",
+                STATE + "/partitions?dry_run=" + options.isDryRun,
+                JsonObject.of("group", group, "count", count).toBuffer());
+        print(
+                answer,
+                group + " gets the partitions "
+                        + answer.getJsonArray("partitions").stream()
+                                .map(Object::toString)
+                                .collect(Collectors.joining(", ")));
+        terminal().out().flush();
+        while (!options.isDryRun && !options.isDetached && !hasSplit(node, group, count)) {
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private static boolean hasSplit(NodeApi node, String group, int count) throws IOException {
+        JsonObject state = node.send("GET", STATE, Buffer.buffer());
+        for (JsonObject split : ApiForms.objects(state, "splits")) {
+            if (split.getString("group").equals(group)
+                    && split.getString("state").equals("failed")) {
+                throw new IOException("the split has failed: " + split.getString("detail"));
+            }
+        }
+        return ApiForms.objects(node.send("GET", "/v1/info", Buffer.buffer()), "groups").stream()
+                .anyMatch(one -> one.getString("name").equals(group) && one.getInteger("partitions") >= count);
     }
 
     @Command(name = "remove", description = "Takes a node out of the cluster, running or lost.")

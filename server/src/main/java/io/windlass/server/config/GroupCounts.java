@@ -17,8 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The number of partitions of each group, stored in the data directory at first start, because
- * changing it would route ids to different partitions.
+ * The number of partitions of each group, stored in the data directory at first start, and how often each has split since.
  */
 public final class GroupCounts {
     /** The name of the file in a data directory. */
@@ -39,6 +38,8 @@ public final class GroupCounts {
     /** The third line of a new file, which the first three releases did not write. */
     private static final String NAMES = "# certificates name their nodes\n";
 
+    private static final String SPLITS = ".splits";
+
     private static final Logger LOG = LoggerFactory.getLogger(GroupCounts.class);
 
     private final Disk disk;
@@ -55,12 +56,14 @@ public final class GroupCounts {
      */
     public static List<Integer> partitions(ReadableDisk disk) throws IOException {
         Properties kept = kept(disk);
-        if (!kept.stringPropertyNames().stream()
-                .allMatch(name -> GroupKind.named(name).isPresent())) {
+        List<String> names = kept.stringPropertyNames().stream()
+                .filter(name -> !name.endsWith(SPLITS))
+                .toList();
+        if (!names.stream().allMatch(name -> GroupKind.named(name).isPresent())) {
             throw new IOException("this version does not know all groups in the data directory: "
                     + new TreeSet<>(kept.stringPropertyNames()));
         }
-        return kept.stringPropertyNames().stream()
+        return names.stream()
                 .map(name -> kept(kept, GroupKind.named(name).orElseThrow()))
                 .flatMap(group -> group.numbers().stream())
                 .sorted()
@@ -75,7 +78,8 @@ public final class GroupCounts {
     }
 
     private static PartitionGroup kept(Properties kept, GroupKind kind) {
-        return new PartitionGroup(kind, Integer.parseInt(kept.getProperty(kind.groupName())));
+        return new PartitionGroup(kind, Integer.parseInt(kept.getProperty(kind.groupName())))
+                .in(Integer.parseInt(kept.getProperty(kind.groupName() + SPLITS, "0")));
     }
 
     /** Whether a version that kept all events began this data directory. */
@@ -111,7 +115,7 @@ public final class GroupCounts {
         if (!isFounded(group)) {
             String before = text(disk);
             String after = (before.isEmpty() ? RETENTION + OWNER + NAMES : before) + group.name() + "="
-                    + group.partitions() + "\n";
+                    + group.in(0).partitions() + "\n";
             disk.replace(FILE, after.getBytes(StandardCharsets.UTF_8));
         }
         try {
@@ -120,6 +124,16 @@ public final class GroupCounts {
             LOG.warn("{} could not be written: {}", COPY, full.toString());
         }
         return group.name();
+    }
+
+    /** Permanently stores the generation of a group. A later line replaces an earlier one. */
+    public synchronized void split(PartitionGroup group) throws IOException {
+        found(group);
+        disk.replace(
+                FILE,
+                (text(disk) + group.name() + SPLITS + "=" + group.generation() + "\n")
+                        .getBytes(StandardCharsets.UTF_8));
+        found(group);
     }
 
     /** Writes the file or its copy again from the other, if they differ. */

@@ -1,5 +1,6 @@
 package io.windlass.server.config;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.server.settings.Setting;
 import java.util.Arrays;
 import java.util.Locale;
@@ -26,7 +27,7 @@ public enum GroupKind {
      * The highest number of partitions in a group; numbers of the next group begin after this
      * range.
      */
-    static final int PARTITIONS_MAX = 1_000;
+    static final int PARTITIONS_MAX = Lineage.PARTITIONS_MAX;
 
     private final int first;
     private final Optional<Setting> partitions;
@@ -49,8 +50,9 @@ public enum GroupKind {
 
     /** The group that the partition with a number belongs to. */
     public static GroupKind having(int partition) {
+        int root = Lineage.root(partition);
         return Arrays.stream(values())
-                .filter(kind -> kind.first <= partition && partition < kind.first + PARTITIONS_MAX)
+                .filter(kind -> kind.first <= root && root < kind.first + PARTITIONS_MAX)
                 .findFirst()
                 .orElseThrow();
     }

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The groups that a node has or may create later.
  *
- * @param all the groups, ordered by number, money first
+ * @param all the groups, ordered by number, money first; each in its present generation
  * @param retention how long their old events are kept
  * @param systems a group without one that is on is neither created nor opened
  * @param writes how the logs of each are written
@@ -35,7 +36,8 @@ public record Groups(
             all.add(group(kind, settings, counts));
             writes.put(kind, writeMode(settings, kind.writes()));
         }
-        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems, writes);
+        return new Groups(
+                new CopyOnWriteArrayList<>(all), LogRetention.of(settings, counts.isInherited()), systems, writes);
     }
 
     private static WriteMode writeMode(Settings settings, Setting setting) {
@@ -55,17 +57,21 @@ public record Groups(
         Setting setting = kind.partitions().get();
         int wanted = settings.number(setting, 1, GroupKind.PARTITIONS_MAX);
         PartitionGroup group = counts.group(kind, wanted);
-        if (group.partitions() != wanted) {
+        if (group.in(0).partitions() != wanted) {
             LOG.warn(
-                    "{}={} is ignored: the data directory has {} partitions, and their number"
-                            + " cannot be changed. Set {}={}",
+                    "{}={} is ignored: the group began with {} partitions, and only a split changes their number. Set {}={}",
                     setting.key(),
                     wanted,
-                    group.partitions(),
+                    group.in(0).partitions(),
                     setting.key(),
-                    group.partitions());
+                    group.in(0).partitions());
         }
         return group;
+    }
+
+    /** Puts a later generation of a group in its place. */
+    public void replace(PartitionGroup later) {
+        all.set(all.indexOf(of(later.kind())), later);
     }
 
     /** The time between two scrubs of a file. */
@@ -115,13 +121,13 @@ public record Groups(
                 .findFirst();
     }
 
-    /** The partition counts, which must match on all nodes so that ids are routed alike. */
+    /** The first partition counts, which must match on all nodes so that ids are routed alike. */
     public String counts() {
         return all.stream()
                 .filter(group -> group.kind().partitions().isPresent())
                 // Older versions do not name the queue, and must still be able to join.
-                .filter(group -> group.kind() != GroupKind.QUEUE || group.partitions() > 1)
-                .map(group -> Integer.toString(group.partitions()))
+                .filter(group -> group.kind() != GroupKind.QUEUE || group.in(0).partitions() > 1)
+                .map(group -> Integer.toString(group.in(0).partitions()))
                 .collect(Collectors.joining(" and "));
     }
 }

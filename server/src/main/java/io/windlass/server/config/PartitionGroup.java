@@ -1,5 +1,6 @@
 package io.windlass.server.config;
 
+import io.windlass.kernel.lineage.Lineage;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -9,12 +10,23 @@ import java.util.stream.IntStream;
  *
  * @param kind what it is for
  * @param partitions how many it has
+ * @param generation how often it has split
  */
-public record PartitionGroup(GroupKind kind, int partitions) {
+public record PartitionGroup(GroupKind kind, int partitions, int generation) {
     /** The name of the group that every node has. */
     public static final String MONEY = GroupKind.MONEY.groupName();
 
     private static final String DURABILITY = "quorum-fsync";
+
+    /** A group that has never split. */
+    public PartitionGroup(GroupKind kind, int partitions) {
+        this(kind, partitions, 0);
+    }
+
+    /** The same group after a number of splits, or before some. */
+    public PartitionGroup in(int otherGeneration) {
+        return new PartitionGroup(kind, partitions >> generation << otherGeneration, otherGeneration);
+    }
 
     /** The name by which features refer to the group. */
     public String name() {
@@ -23,7 +35,7 @@ public record PartitionGroup(GroupKind kind, int partitions) {
 
     /** The number of its lowest partition. */
     public int first() {
-        return kind.first();
+        return Lineage.in(generation, kind.first());
     }
 
     /** The numbers of its partitions, in order. */

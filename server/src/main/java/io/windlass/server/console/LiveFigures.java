@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 
 /**
  * The node's cumulative counters for the console. Clients compute rates from two samples, so the
@@ -30,13 +30,13 @@ public final class LiveFigures implements Document {
     private static final String TRANSFER = "Transferred";
 
     private final MeterRegistry registry;
-    private final int partitions;
+    private final Supplier<List<Integer>> partitions;
 
     /** The system of each event type. */
     private final Map<String, String> systems = new HashMap<>();
 
     /** The figures of partitions 1 to {@code partitions}, found in a registry. */
-    public LiveFigures(MeterRegistry registry, int partitions, List<Feature<?>> features) {
+    public LiveFigures(MeterRegistry registry, Supplier<List<Integer>> partitions, List<Feature<?>> features) {
         for (Feature<?> feature : features) {
             feature.events()
                     .forEach(type -> systems.put(type.name(), feature.access().system()));
@@ -48,8 +48,7 @@ public final class LiveFigures implements Document {
     @Override
     public void write(DocumentWriter out) {
         out.number("nanos", System.nanoTime());
-        List<Document> all =
-                IntStream.rangeClosed(1, partitions).mapToObj(this::partition).toList();
+        List<Document> all = partitions.get().stream().map(this::partition).toList();
         out.list("partitions", all);
         List<Document> ports = PORTS.stream().map(this::port).toList();
         out.list("ports", ports);

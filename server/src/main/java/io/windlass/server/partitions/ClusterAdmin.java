@@ -112,6 +112,11 @@ public record ClusterAdmin(
         return isDryRun ? Future.succeededFuture(answer.get()) : edit(removal, answer);
     }
 
+    @Override
+    public Future<Answer> split(String group, int count, boolean isDryRun) {
+        return partitions.forks().split(group, count, isDryRun);
+    }
+
     private ClusterView view() {
         return partitions.cluster();
     }

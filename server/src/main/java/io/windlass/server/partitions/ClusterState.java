@@ -36,6 +36,7 @@ record ClusterState(
                 "rebalancing",
                 !moves.isEmpty() || !placement.nodesIn(PlacedNode.State.LEAVING).isEmpty());
         out.list("moves", moves(moves));
+        out.list("splits", partitions.forks().progress());
         if (view.isPlaced()) {
             out.object("placement", own -> {
                 own.number("version", placement.version());
@@ -68,7 +69,7 @@ record ClusterState(
     /** The partitions that exist. */
     List<Integer> numbers() {
         return config.groups().all().stream()
-                .filter(group -> partitions.groups().contains(group)
+                .filter(group -> partitions.groups().stream().anyMatch(own -> own.kind() == group.kind())
                         || view.placement().of(group.first()).isPresent())
                 .flatMap(group -> group.numbers().stream())
                 .toList();

@@ -4,6 +4,8 @@ import io.windlass.edge.binary.LeaderMap;
 import io.windlass.edge.binary.Moved;
 import io.windlass.edge.listener.Address;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.Groups;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.PeerConfig;
@@ -17,25 +19,25 @@ import java.util.Optional;
  * Tells clients of the binary protocol which nodes lead.
  *
  * @param partitions this node's partitions
- * @param money the group that decides transfers
+ * @param groups has the one that decides transfers
  * @param peers the nodes
  * @param port this node's port of the binary protocol
  */
-public record Leaders(NodePartitions partitions, PartitionGroup money, PeerConfig peers, int port)
-        implements LeaderMap {
+public record Leaders(NodePartitions partitions, Groups groups, PeerConfig peers, int port) implements LeaderMap {
     /** The leaders of a node with this config. */
     public static Leaders of(NodeConfig config, NodePartitions partitions) {
         int port = config.binary().settings().address().port();
-        return new Leaders(partitions, config.money(), config.peers(), port);
+        return new Leaders(partitions, config.groups(), config.peers(), port);
     }
 
-    /** The epoch is the sum of all terms; terms only rise, so it orders the maps. */
+    /** The epoch is the sum of all terms; terms only rise, also in the children of a split, so it orders the maps. */
     @Override
     public Optional<Moved> now() {
         Map<String, Address> nodes = peers.alike(port, partitions.cluster().placement());
         Map<Integer, Long> terms = new HashMap<>();
         partitions.standings().forEach(standing -> terms.put(standing.partition(), (long) standing.term()));
         List<Moved.Place> places = new ArrayList<>();
+        PartitionGroup money = groups.of(GroupKind.MONEY);
         long epoch = 0;
         for (int i = 0; i < money.partitions(); i++) {
             int number = money.first() + i;

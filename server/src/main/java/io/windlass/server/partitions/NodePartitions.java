@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.partition.node.Headroom;
@@ -20,9 +21,10 @@ import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -48,10 +50,11 @@ public final class NodePartitions {
     private final NodeService service;
     private final Replicas maker;
     private final ReplicaThreads threads;
-    private final Map<PartitionGroup, Future<Void>> founded = new ConcurrentHashMap<>();
+    private final Map<GroupKind, Future<Void>> founded = new ConcurrentHashMap<>();
     private final NodePlacement placement;
+    private final GroupForks forks;
     private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
-    private final List<OpenGroup> openings = new ArrayList<>();
+    private final Map<GroupKind, OpenGroup> openings = new EnumMap<>(GroupKind.class);
     private final Restarts foundings = new Restarts();
     private volatile long sharing = -1;
     private volatile boolean isComplete;
@@ -59,7 +62,7 @@ public final class NodePartitions {
     private boolean isStopping;
 
     /** Partitions that have not started. */
-    public NodePartitions(GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
+    public NodePartitions(FileDisk disk, GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
         this.placement = new NodePlacement(maker, peers);
         this.vertx = maker.vertx();
         this.context = vertx.getOrCreateContext();
@@ -68,6 +71,7 @@ public final class NodePartitions {
         this.service = maker.service();
         this.maker = maker;
         this.threads = maker.threads(sends -> peers.ifPresent(network -> network.execute(sends)));
+        this.forks = new GroupForks(context, maker, this, new ForkedFiles(disk, counts), peers);
     }
 
     /**
@@ -81,7 +85,7 @@ public final class NodePartitions {
 
     private void share() {
         follow();
-        if (founded.containsKey(config.money()) && founded.get(config.money()).succeeded()) {
+        if (founded.containsKey(GroupKind.MONEY) && founded.get(GroupKind.MONEY).succeeded()) {
             all.values().forEach(NodePartition::share);
         }
     }
@@ -124,7 +128,7 @@ public final class NodePartitions {
 
     /** Whether this node knows that a group exists, or is being created. Any thread. */
     Future<Boolean> has(PartitionGroup group) {
-        boolean isKnown = founded.containsKey(group) || isPlaced(group);
+        boolean isKnown = founded.containsKey(group.kind()) || isPlaced(group);
         return isKnown ? Future.succeededFuture(true) : context.executeBlocking(() -> counts.isFounded(group), false);
     }
 
@@ -143,17 +147,17 @@ public final class NodePartitions {
     }
 
     private void foundOnce(PartitionGroup group) {
-        if (!founded.containsKey(group)) {
+        if (!founded.containsKey(group.kind())) {
             found(group);
         }
     }
 
     /** Creates or recovers a group; repeated calls return the same future. */
     private Future<Void> found(PartitionGroup group) {
-        return founded.computeIfAbsent(group, missing -> {
+        return founded.computeIfAbsent(group.kind(), missing -> {
             Promise<Void> there = Promise.promise();
             context.runOnContext(nothing -> begin(missing)
-                    .onFailure(problem -> tryLater(missing, problem))
+                    .onFailure(problem -> tryLater(group, problem))
                     .onComplete(there));
             return there.future();
         });
@@ -171,17 +175,22 @@ public final class NodePartitions {
                 pause.toSeconds(),
                 problem.toString());
         vertx.setTimer(pause.toMillis(), timer -> {
-            founded.remove(group);
+            founded.remove(group.kind());
             found(group);
         });
     }
 
-    private Future<Void> begin(PartitionGroup group) {
-        return context.executeBlocking(() -> {
-                    isNew |= group.equals(config.money()) && !counts.isFounded(group);
+    private Future<Void> begin(GroupKind kind) {
+        Promise<Void> known = Promise.promise();
+        forks.begin(
+                kind,
+                known,
+                () -> context.executeBlocking(() -> {
+                    PartitionGroup group = config.groups().of(kind);
+                    isNew |= kind == GroupKind.MONEY && !counts.isFounded(group);
                     return counts.found(group);
-                })
-                .compose(done -> deploy(group));
+                }));
+        return known.future();
     }
 
     /** Whether this start created the money group. Any thread. */
@@ -189,7 +198,8 @@ public final class NodePartitions {
         return isNew;
     }
 
-    private Future<Void> deploy(PartitionGroup group) {
+    /** Completes when the partitions are deployed; {@code known} is that of {@link OpenGroup}. */
+    Future<Void> deploy(PartitionGroup group, Promise<Void> known) {
         List<NodePartition> own = maker.of(group).stream()
                 .map(verticle ->
                         new NodePartition(context, verticle, maker.machine().directory()))
@@ -204,38 +214,48 @@ public final class NodePartitions {
         // In a cluster, the rest of a start needs the format that money has logged.
         boolean mustOpen =
                 group.equals(config.money()) && config.peers().names().size() > 1;
-        OpenGroup opening = new OpenGroup(own, mustOpen, () -> {
+        OpenGroup opening = new OpenGroup(own, mustOpen, known, () -> {
             service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
             align(group);
+            forks.served(group, own.get(0).verticle());
         });
-        return deployed.compose(done -> {
-            openings.add(opening);
+        return deployed.onSuccess(done -> {
+            openings.put(group.kind(), opening);
             placement.agent().open(group.numbers());
             follow();
-            return opening.known();
         });
     }
 
+    /** Removes the partitions of a group that splits. */
+    List<NodePartition> take(PartitionGroup group) {
+        openings.remove(group.kind());
+        return group.numbers().stream()
+                .map(all::remove)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     private void start(int number, ReplicaPlacement seat) {
-        if (isStopping) {
-            return;
-        }
         follow();
         NodePartition partition = all.get(number);
+        if (isStopping || partition == null) {
+            return;
+        }
         PartitionGroup group = config.groups().having(number).orElseThrow();
         HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
         replica.watch().whenBack(() -> align(group));
         partition
-                .start(replica, () -> openings.forEach(OpenGroup::look))
-                .onSuccess(moved -> placement.delete(number))
+                .start(replica, () -> openings.values().forEach(OpenGroup::look))
+                .onSuccess(moved -> forks.delete(number))
                 .onFailure(problem -> LOG.error("the replica of partition {} could not start or end", number, problem));
     }
 
     /** Takes the newest view, which may have groups that another node has created. */
     private void follow() {
         ClusterView view = cluster();
+        forks.follow(view);
         all.values().forEach(partition -> partition.follow(view));
-        openings.forEach(OpenGroup::look);
+        openings.values().forEach(OpenGroup::look);
         if (service.isOpen() && !isStopping) {
             config.groups().others().stream().filter(this::isPlaced).forEach(this::foundOnce);
         }
@@ -253,6 +273,10 @@ public final class NodePartitions {
     long underReplicated() {
         return cluster()
                 .underReplicated(List.copyOf(all.keySet()), config.peers().names());
+    }
+
+    GroupForks forks() {
+        return forks;
     }
 
     public NodePlacement placement() {
@@ -276,7 +300,9 @@ public final class NodePartitions {
     /** The groups that this node has, in order. Any thread. */
     public List<PartitionGroup> groups() {
         return founded.keySet().stream()
-                .sorted(Comparator.comparing(PartitionGroup::first))
+                .sorted()
+                .map(config.groups()::of)
+                .map(forks::shown)
                 .toList();
     }
 
@@ -308,7 +334,7 @@ public final class NodePartitions {
         context.runOnContext(nothing -> {
             isStopping = true;
             vertx.cancelTimer(sharing);
-            Future<Void> rest = Future.succeededFuture();
+            Future<Void> rest = forks.stop();
             for (NodePartition partition : all.values()) {
                 rest = rest.compose(done -> partition.undeploy());
             }
@@ -350,6 +376,12 @@ public final class NodePartitions {
         return replicas().mapToLong(replica -> replica.watch().tableBytes()).sum();
     }
 
+    long tableBytes(PartitionGroup group) {
+        return replicas(group.name())
+                .mapToLong(replica -> replica.watch().tableBytes())
+                .sum();
+    }
+
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */
     public boolean isMemoryShort() {
         return headrooms().stream().anyMatch(Headroom::isMemoryShort);
@@ -362,11 +394,13 @@ public final class NodePartitions {
 
     /** The room of each replica in the group with this name. Any thread. */
     public List<Headroom> headrooms(String group) {
+        return replicas(group).map(replica -> replica.watch().headroom()).toList();
+    }
+
+    private Stream<HostedPartition> replicas(String group) {
         return all.values().stream()
                 .filter(partition -> partition.verticle().settings().group().equals(group))
-                .flatMap(partition -> partition.replica().stream())
-                .map(replica -> replica.watch().headroom())
-                .toList();
+                .flatMap(partition -> partition.replica().stream());
     }
 
     private final class Orders implements NodePlacement.Partitions {

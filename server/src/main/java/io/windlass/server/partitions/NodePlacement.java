@@ -10,22 +10,15 @@ import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
-import io.windlass.kernel.raft.replica.ReplicaFiles;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.IntPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
-
-    private static final Logger LOG = LoggerFactory.getLogger(NodePlacement.class);
-    private static final long RETRY_MILLIS = 3_000;
 
     private final Replicas maker;
     private final Optional<PeerNetwork> peers;
@@ -89,23 +82,6 @@ public final class NodePlacement {
     /** The agent, once it has started. */
     PlacementAgent agent() {
         return agent.orElseThrow();
-    }
-
-    /** Deletes the files of a replica that its group has let go, away from the agent's thread. */
-    void delete(int partition) {
-        ReplicaFiles files = new ReplicaFiles(maker.machine().disk(), PartitionFiles.log(partition));
-        Callable<Void> deletion = () -> {
-            files.delete();
-            return null;
-        };
-        maker.vertx()
-                .executeBlocking(deletion, false)
-                .onSuccess(deleted -> agent().deleted(partition))
-                .onFailure(problem -> {
-                    // The disk may be too full even for the marker, or still failing.
-                    LOG.warn("partition {} could not be deleted, retrying: {}", partition, problem.toString());
-                    maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
-                });
     }
 
     void handOver() {

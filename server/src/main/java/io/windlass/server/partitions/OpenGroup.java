@@ -1,6 +1,5 @@
 package io.windlass.server.partitions;
 
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.server.replica.NodePartition;
 import io.windlass.server.replica.NodePartition.State;
@@ -18,20 +17,18 @@ final class OpenGroup {
     private final List<NodePartition> partitions;
     private final boolean mustOpen;
     private final Runnable open;
-    private final Promise<Void> known = Promise.promise();
+    private final Promise<Void> known;
     private long servedSinceNanos = System.nanoTime();
     private boolean isOpen;
 
-    /** With {@code mustOpen}, {@link #known} also waits for failed partitions. */
-    OpenGroup(List<NodePartition> partitions, boolean mustOpen, Runnable open) {
+    /**
+     * @param known completes when it is open or, without {@code mustOpen}, when all partitions have failed
+     */
+    OpenGroup(List<NodePartition> partitions, boolean mustOpen, Promise<Void> known, Runnable open) {
+        this.known = known;
         this.mustOpen = mustOpen;
         this.partitions = partitions;
         this.open = open;
-    }
-
-    /** Completes when it is open or all partitions have failed, so that others are not blocked. */
-    Future<Void> known() {
-        return known.future();
     }
 
     void look() {

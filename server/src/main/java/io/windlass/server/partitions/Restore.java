@@ -8,6 +8,7 @@ import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.raft.replica.ReplicaGroup;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,7 @@ public final class Restore {
         if (!disk.list("").contains(MANIFEST) || isUnderWay(disk)) {
             return;
         }
-        if (ReplicaGroup.isNewCopy(disk, directory(1))) {
+        if (ReplicaGroup.isNewCopy(disk, firstDirectory(disk))) {
             for (int partition : GroupCounts.partitions(disk)) {
                 ReplicaGroup.foundAgain(disk, entropy, directory(partition), node);
                 RestoreGap.append(disk, PartitionFiles.log(partition, segmentBytes), nowNanos);
@@ -71,7 +72,7 @@ public final class Restore {
         try {
             String placed = PlacementFile.load(disk).cluster();
             return placed.isEmpty() && !PlacementFile.isDamaged(disk)
-                    ? ReplicaGroup.id(disk, directory(1)).orElse("")
+                    ? ReplicaGroup.id(disk, firstDirectory(disk)).orElse("")
                     : placed;
         } catch (DamagedLogException damaged) {
             return "";
@@ -80,5 +81,12 @@ public final class Restore {
 
     private static String directory(int partition) {
         return PartitionFiles.log(partition).directory();
+    }
+
+    private static String firstDirectory(ReadableDisk disk) throws IOException {
+        return directory(GroupCounts.partitions(disk).stream()
+                .filter(one -> GroupKind.having(one) == GroupKind.MONEY)
+                .findFirst()
+                .orElse(1));
     }
 }

@@ -152,7 +152,7 @@ public final class HostedPartition {
 
     private void catchUp(Promise<Void> caughtUp) {
         partition.confirm(isAllHere -> {
-            if (isAllHere) {
+            if (isAllHere && partition.isDivided()) {
                 caughtUp.complete();
             } else if (!hasEnded) {
                 vertx.setTimer(AGAIN_MILLIS, timer -> catchUp(caughtUp));

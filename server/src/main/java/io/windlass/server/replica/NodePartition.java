@@ -35,6 +35,7 @@ public final class NodePartition {
     private Optional<String> deployment = Optional.empty();
     private boolean hasCaughtUp;
     private boolean isCatchingUp;
+    private volatile boolean isRetired;
     private volatile boolean isRebuilt;
 
     /** The newest deployment, start or end of a replica, which {@link #undeploy} waits for. */
@@ -136,6 +137,9 @@ public final class NodePartition {
         home(own.watch().failedOnce()).onSuccess(done -> onChange.run());
         serveWhenReady(own, onChange);
         return changing.compose(done -> home(own.watch().removed())).compose(done -> {
+            if (isRetired) {
+                return changing;
+            }
             isRebuilt = own.watch().standing().isStopped();
             if (isRebuilt) {
                 LOG.warn("partition {} is deleted here, and rebuilt from the other nodes", number);
@@ -243,6 +247,18 @@ public final class NodePartition {
                 .ifPresent(HostedPartition::stopIfDamaged);
         replica.ifPresent(own -> own.share(
                 view.placement().of(number).map(place -> place.target().get(0))));
+    }
+
+    /** Ends the partition in a split; completes when the files of its replica are closed. */
+    public Future<Void> retire() {
+        isRetired = true;
+        changing = home(changing.transform(any -> {
+            Future<Void> ended = replica.map(HostedPartition::end).orElseGet(Future::succeededFuture);
+            replica = Optional.empty();
+            verticle.retire(ended);
+            return ended;
+        }));
+        return changing;
     }
 
     /** Finishes what is in flight and closes the log. */

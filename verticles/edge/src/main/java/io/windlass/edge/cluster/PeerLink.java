@@ -11,7 +11,8 @@ public enum PeerLink {
     METRICS_API(-3),
     PARTITION_LOCATIONS(-6),
     PLACEMENT(-4),
-    PLACEMENT_LOG(-5);
+    PLACEMENT_LOG(-5),
+    SPLITS(-10);
 
     private final int number;
 

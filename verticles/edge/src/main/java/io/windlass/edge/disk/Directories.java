@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,9 +78,51 @@ public final class Directories {
     /** Deletes and empties a file: a mapping would keep its blocks until the garbage collector finds it. */
     static void deleteMapped(Path file) throws IOException {
         try (FileChannel channel = FileChannels.open(file, StandardOpenOption.WRITE)) {
+            boolean isShared = isShared(file);
             Files.delete(file);
-            channel.truncate(0);
+            if (!isShared) {
+                channel.truncate(0);
+            }
         }
         sync(file.getParent());
+    }
+
+    /** Whether a file has another name, as both children of a split have for the files of their parent. */
+    static boolean isShared(Path file) throws IOException {
+        return (Integer) Files.getAttribute(file, "unix:nlink") > 1;
+    }
+
+    /**
+     * Fills the new directory {@code to} with hard links to everything below {@code from}, which nobody writes.
+     *
+     * @param isCopied selects by name the files that are copied instead
+     */
+    public static void share(Path from, Path to, Predicate<String> isCopied) throws IOException {
+        if (!Files.isDirectory(from)) {
+            return;
+        }
+        make(to);
+        try (Stream<Path> entries = Files.list(from)) {
+            for (Path entry : entries.toList()) {
+                Path target = to.resolve(entry.getFileName());
+                if (Files.isDirectory(entry)) {
+                    share(entry, target, isCopied);
+                } else if (isCopied.test(entry.getFileName().toString()) || !link(target, entry)) {
+                    Files.copy(entry, target);
+                    sync(target);
+                }
+            }
+        }
+        sync(to);
+    }
+
+    /** False on a file system without hard links, and between two. */
+    private static boolean link(Path name, Path file) {
+        try {
+            Files.createLink(name, file);
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
     }
 }

@@ -43,7 +43,10 @@ final class UsedFiles {
      */
     synchronized boolean keep(Path file) throws IOException {
         long size = Files.size(file);
-        if (size < LARGE_BYTES || bytes + size > BYTES_MAX || !Space.has(directory, BYTES_MAX, FREE_MIN)) {
+        if (size < LARGE_BYTES
+                || Directories.isShared(file)
+                || bytes + size > BYTES_MAX
+                || !Space.has(directory, BYTES_MAX, FREE_MIN)) {
             return false;
         }
         Path kept = directory.resolve(Long.toString(nextNumber++));

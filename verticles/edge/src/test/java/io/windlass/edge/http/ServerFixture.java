@@ -94,6 +94,11 @@ public final class ServerFixture implements AutoCloseable {
                 }
 
                 @Override
+                public Future<Answer> split(String group, int count, boolean isDryRun) {
+                    return ClusterRoutes.NONE.split(group, count, isDryRun);
+                }
+
+                @Override
                 public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
                     return Future.succeededFuture(Answer.done(out -> out.text("node", node)));
                 }

@@ -1,6 +1,9 @@
 package io.windlass.kernel.format;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordEvent;
@@ -14,23 +17,22 @@ import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.TableSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The part of a partition in a split of its group, see {@link io.windlass.kernel.split}. The lowest partition decides.
  *
  * <pre>
- * every partition   OPEN --> PAUSED --> OPEN                    or its children begin
- * the lowest        OPEN --> PAUSED --> ABORTING --> OPEN
- *                                  \-> DECIDED                  its children begin
+ * every partition   OPEN ----------------> PAUSED ---------------> OPEN     or its children begin
+ * the lowest        OPEN --> REQUESTED --> PAUSED --> ABORTING --> OPEN
+ *                                                 \-> DECIDED               its children begin
  * </pre>
  */
 public final class SplitState {
-    /** The members of the answer to {@link MarkSplit} and {@link InspectSplit}. */
-    public static final String ATTEMPT = "attempt";
-
-    public static final String STAGE = "stage";
-    public static final String DRAINED = "drained";
+    private static final String ATTEMPT = "attempt";
+    private static final String STAGE = "stage";
+    private static final String DRAINED = "drained";
 
     static final RecordTable<Integer, Progress> ROWS = RecordTable.of("split-progress", Integer.class, Progress.class);
 
@@ -42,11 +44,13 @@ public final class SplitState {
 
     /** The stages of one attempt, in their order. */
     public enum Stage implements StoredCode {
-        PAUSED(1),
-        DECIDED(2),
+        /** The nodes prepare, and commands are still decided. */
+        REQUESTED(1),
+        PAUSED(2),
+        DECIDED(3),
         /** Commands are decided again, and other partitions may still be paused. */
-        ABORTING(3),
-        OPEN(4);
+        ABORTING(4),
+        OPEN(5);
 
         private final int code;
 
@@ -64,7 +68,21 @@ public final class SplitState {
     public interface Features {
         boolean areDrained();
 
+        /** The reason why the rows cannot divide. */
+        Optional<String> obstacle();
+
         void divide(Fork fork);
+    }
+
+    /** The answer of a partition to {@link MarkSplit} and {@link InspectSplit}. */
+    public record Report(long attempt, Stage stage, boolean isDrained) {
+        /** Reads an answer that is a success. */
+        public static Report of(Answer answer) {
+            return new Report(
+                    AnswerNumbers.of(answer, ATTEMPT),
+                    Stage.values()[(int) AnswerNumbers.of(answer, STAGE)],
+                    AnswerNumbers.of(answer, DRAINED) == 1);
+        }
     }
 
     /** {@code partitions} is the count after the split. */
@@ -104,7 +122,7 @@ public final class SplitState {
         }
     }
 
-    /** Asks the leader for the stage, and whether its features are drained. The reply has its newest position. */
+    /** Like a repeated {@link MarkSplit}, and refuses if the rows cannot divide. */
     @Message(value = 0x0F06, format = 4)
     public record InspectSplit() implements RecordCommand<Formats>, FreesSpace {
         @Override
@@ -114,7 +132,12 @@ public final class SplitState {
 
         @Override
         public Outcome<Formats> decide(Formats state, Moment moment) {
-            return Outcome.answered(state.split().answer());
+            return Outcome.answered(state.split()
+                    .features
+                    .orElseThrow()
+                    .obstacle()
+                    .<Answer>map(why -> new Malformed(FieldType.INVALID_FIELD, "group", why))
+                    .orElseGet(state.split()::answer));
         }
     }
 
@@ -164,7 +187,8 @@ public final class SplitState {
 
     /** Whether only continuations are decided. */
     public boolean isPaused() {
-        return stage().compareTo(Stage.DECIDED) <= 0;
+        Stage stage = stage();
+        return stage == Stage.PAUSED || stage == Stage.DECIDED;
     }
 
     private Progress now() {
@@ -176,7 +200,7 @@ public final class SplitState {
         boolean isDrained = isPaused() && features.orElseThrow().areDrained();
         return Answer.done(out -> {
             out.number(ATTEMPT, now.attempt);
-            out.number(STAGE, now.stage.ordinal());
+            out.number(STAGE, List.of(Stage.values()).indexOf(now.stage));
             out.number(DRAINED, isDrained ? 1 : 0);
         });
     }

@@ -48,7 +48,8 @@ public final class JournalReplay {
         }
     }
 
-    static void salvage(Disk disk, String journal, Collection<String> users) throws IOException {
+    /** Like that for one journal, which no log has open. */
+    public static void salvage(Disk disk, String journal, Collection<String> users) throws IOException {
         try {
             run(disk, journals(disk).stream().filter(journal::equals).toList());
         } catch (DamagedLogException found) {

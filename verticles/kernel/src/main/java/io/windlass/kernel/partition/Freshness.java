@@ -8,6 +8,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.events.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,8 +107,11 @@ public record Freshness(Consistency consistency, List<Position> seen) {
         long newest = 0;
         if (consistency == Consistency.SESSION) {
             for (Position position : seen) {
-                if (position.partition() == partition) {
+                if (Lineage.descends(partition, position.partition())) {
                     newest = Math.max(newest, position.sequence());
+                } else if (Lineage.descends(position.partition(), partition)) {
+                    // The reader has seen a child, so this partition has ended.
+                    newest = Long.MAX_VALUE;
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.placement;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -92,6 +93,18 @@ public final class ClusterView {
     /** Whether a node may get replicas now: it is up, and all nodes that are up connect to it. */
     public boolean isUsable(String node) {
         return isUp(node) && unaware(node).isEmpty();
+    }
+
+    /** The newest generation that any node knows of the group with this first partition. */
+    public int generation(int first) {
+        return Stream.concat(
+                        placement.partitions().keySet().stream(),
+                        reports.values().stream().flatMap(report -> report.held().stream()))
+                .filter(partition ->
+                        Lineage.root(partition) - Lineage.index(Lineage.root(partition)) == Lineage.root(first))
+                .mapToInt(Lineage::generation)
+                .max()
+                .orElse(0);
     }
 
     /** Whether a node has switched the group of a partition off, so that it cannot move. */

@@ -1,5 +1,6 @@
 package io.windlass.kernel.placement;
 
+import io.windlass.kernel.lineage.Lineage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.Map;
 /** Counts replicas or leaders by node, in each group of partitions and in all of them together. */
 final class Loads {
     /** The partitions of a group have their numbers in one such range, counted from 1. */
-    private static final int GROUP_NUMBERS = 1_000;
+    private static final int GROUP_NUMBERS = Lineage.PARTITIONS_MAX;
 
     private final Map<Integer, Map<String, Integer>> inGroups = new HashMap<>();
     private final Map<String, Integer> inAll = new HashMap<>();

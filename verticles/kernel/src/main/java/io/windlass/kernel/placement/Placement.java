@@ -3,7 +3,9 @@ package io.windlass.kernel.placement;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.lineage.Lineage;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +47,28 @@ public record Placement(
     private static final List<PlacedNode.State> STATES =
             List.of(PlacedNode.State.ACTIVE, PlacedNode.State.LEAVING, PlacedNode.State.REMOVED);
 
-    /** The place of a partition; empty if it does not exist. */
+    /** The place of a partition, at first that of its parent; empty if it does not exist. */
     public Optional<Assignment> of(int partition) {
-        return Optional.ofNullable(partitions.get(partition));
+        Assignment own = partitions.get(partition);
+        return own == null && Lineage.generation(partition) > 0
+                ? of(Lineage.parent(partition))
+                : Optional.ofNullable(own);
+    }
+
+    /** A copy in which those of {@code children} that have an ancestor here take its place. */
+    Placement inheriting(Collection<Integer> children) {
+        SortedMap<Integer, Assignment> places = new TreeMap<>(partitions);
+        children.forEach(child -> of(child).ifPresent(place -> places.put(child, place)));
+        places.keySet()
+                .removeIf(partition ->
+                        children.stream().anyMatch(child -> child > partition && Lineage.descends(child, partition)));
+        return with(nodes, places);
+    }
+
+    /** Whether a partition has ended in a split. */
+    boolean hasChildren(int partition) {
+        return partitions.tailMap(partition + 1).keySet().stream()
+                .anyMatch(other -> Lineage.descends(other, partition));
     }
 
     /** The nodes in a state, in the order of their names. */

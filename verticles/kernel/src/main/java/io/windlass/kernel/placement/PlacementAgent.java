@@ -108,6 +108,16 @@ public final class PlacementAgent {
         });
     }
 
+    /** The partitions {@code parents} have ended, and their files are those of the replicas {@code children}. */
+    public void split(List<Integer> parents, List<Integer> children) {
+        loop.execute(() -> {
+            opened.removeAll(parents);
+            parents.forEach(seats::remove);
+            parents.forEach(held::remove);
+            held.addAll(children);
+        });
+    }
+
     /** The files of a replica have gone. A new one starts if the node is wanted again. */
     public void deleted(int partition) {
         loop.execute(() -> {

@@ -73,8 +73,10 @@ public final class Planner {
      * Gives {@code further} partitions their first nodes, and all their full number of replicas.
      */
     static Placement complete(Placement placement, Collection<Integer> further, Predicate<String> isUsable) {
-        Planner planner = new Planner(placement, isUsable);
-        further.forEach(partition -> planner.targets.putIfAbsent(partition, new ArrayList<>()));
+        Planner planner = new Planner(placement.inheriting(further), isUsable);
+        further.stream()
+                .filter(partition -> !placement.hasChildren(partition))
+                .forEach(partition -> planner.targets.putIfAbsent(partition, new ArrayList<>()));
         planner.targets.keySet().forEach(planner::fill);
         return planner.result();
     }

@@ -11,6 +11,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 public final class Division<S> {
     private final Set<String> tables = new HashSet<>();
     private final List<Step<S>> steps = new ArrayList<>();
+    private final List<Function<S, Optional<String>>> obstacles = new ArrayList<>();
     private final List<BiPredicate<S, TableSource>> conditions = new ArrayList<>();
 
     private interface Step<S> {
@@ -54,6 +56,12 @@ public final class Division<S> {
     /** The split waits until a condition holds, as for {@link #drained}. */
     public Division<S> awaiting(Predicate<S> isDrained) {
         conditions.add((state, source) -> isDrained.test(state));
+        return this;
+    }
+
+    /** The split is refused while {@code obstacle} names a cause and its remedy. */
+    public Division<S> refusedIf(Function<S, Optional<String>> obstacle) {
+        obstacles.add(obstacle);
         return this;
     }
 
@@ -114,6 +122,11 @@ public final class Division<S> {
                 .map(RowType::name)
                 .filter(name -> !tables.contains(name))
                 .toList();
+    }
+
+    /** The reason why the rows cannot divide. */
+    public Optional<String> obstacle(S committed) {
+        return obstacles.stream().flatMap(one -> one.apply(committed).stream()).findFirst();
     }
 
     /** Whether nothing of the feature is in flight. */

@@ -36,6 +36,11 @@ final class NodePaths {
                     .answers(202, DescribedPath.JSON)
                     .may("dry_run")
                     .granted("operate"),
+            path("POST /v1/cluster/partitions", "Splits every partition of a group in two")
+                    .takes(DescribedPath.JSON)
+                    .answers(202, DescribedPath.JSON)
+                    .may("dry_run")
+                    .granted("operate"),
             path("POST /v1/cluster/handover", "Transfers the leadership of this node's partitions to" + " other nodes")
                     .granted("operate"),
             path("POST /v1/cluster/remove", "Takes a node out of the cluster")

@@ -1,7 +1,10 @@
 package io.windlass.edge.http.pages;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
@@ -9,12 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the requests that move replicas. A misspelled dry run must not move anything. */
 final class ClusterPages {
     private static final String DRY_RUN = "dry_run";
     private static final String FORCE = "force";
     private static final String NODE = "node";
+    private static final String GROUP = "group";
+    private static final String COUNT = "count";
+    private static final String SPLIT_BODY =
+            "the body is like {\"group\":\"money\",\"count\":2}, with a Content-Length below 1000";
 
     private ClusterPages() {}
 
@@ -31,11 +39,37 @@ final class ClusterPages {
                         cluster.remove(request.getParam(NODE, ""), isSet(request, DRY_RUN), isSet(request, FORCE)));
     }
 
+    static Future<Answer> split(ClusterRoutes cluster, HttpServerRequest request) {
+        return refusalOfParameters(request, List.of(DRY_RUN))
+                .or(() -> Objects.requireNonNullElse(request.getHeader("Content-Length"), "")
+                                .matches("[1-9][0-9]{0,2}")
+                        ? Optional.empty()
+                        : refuse(GROUP, SPLIT_BODY))
+                .map(Future::succeededFuture)
+                .orElseGet(() ->
+                        request.resume().body().compose(body -> split(cluster, body, isSet(request, DRY_RUN))));
+    }
+
+    private static Future<Answer> split(ClusterRoutes cluster, Buffer body, boolean isDryRun) {
+        try {
+            if (body.toJsonValue() instanceof JsonObject json
+                    && json.getValue(GROUP) instanceof String group
+                    && json.getValue(COUNT) instanceof Integer count
+                    && json.getMap().getOrDefault(DRY_RUN, false) instanceof Boolean isDryInBody
+                    && Set.of(GROUP, COUNT, DRY_RUN).containsAll(json.fieldNames())) {
+                return cluster.split(group, count, isDryRun || isDryInBody);
+            }
+        } catch (DecodeException notJson) {
+            // The answer shows the form.
+        }
+        return Future.succeededFuture(refuse(GROUP, SPLIT_BODY).orElseThrow());
+    }
+
     private static boolean isSet(HttpServerRequest request, String flag) {
         return request.params().getAll(flag).contains("true");
     }
 
-    private static Optional<Answer> refusal(HttpServerRequest request, List<String> known) {
+    private static Optional<Answer> refusalOfParameters(HttpServerRequest request, List<String> known) {
         for (Map.Entry<String, String> parameter : request.params()) {
             String name = parameter.getKey();
             if (!known.contains(name)) {
@@ -45,11 +79,16 @@ final class ClusterPages {
                 return refuse(name, name + " is true or false");
             }
         }
+        return Optional.empty();
+    }
+
+    private static Optional<Answer> refusal(HttpServerRequest request, List<String> known) {
         // No body is read; two bytes leave room for the {} of clients that always send one.
-        return Objects.requireNonNullElse(request.getHeader("Content-Length"), "0")
-                        .matches("[0-2]")
-                ? Optional.empty()
-                : refuse(DRY_RUN, "the request has no body: send ?dry_run=true in the address");
+        return refusalOfParameters(request, known)
+                .or(() -> Objects.requireNonNullElse(request.getHeader("Content-Length"), "0")
+                                .matches("[0-2]")
+                        ? Optional.empty()
+                        : refuse(DRY_RUN, "the request has no body: send ?dry_run=true in the address"));
     }
 
     private static Optional<Answer> refuse(String field, String detail) {

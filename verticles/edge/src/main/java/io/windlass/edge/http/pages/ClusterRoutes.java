@@ -19,6 +19,11 @@ public interface ClusterRoutes {
         }
 
         @Override
+        public Future<Answer> split(String group, int count, boolean isDryRun) {
+            return Future.succeededFuture(Answer.done(state()));
+        }
+
+        @Override
         public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
             return Future.succeededFuture(Answer.done(state()));
         }
@@ -36,4 +41,7 @@ public interface ClusterRoutes {
      * @param isForced whether partitions may be left with fewer replicas than they should have
      */
     Future<Answer> remove(String node, boolean isDryRun, boolean isForced);
+
+    /** Doubles the partitions of a group to {@code count}, or only checks that it could. */
+    Future<Answer> split(String group, int count, boolean isDryRun);
 }

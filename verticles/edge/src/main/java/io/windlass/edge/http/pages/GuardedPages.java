@@ -57,6 +57,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
                                 request.response(), status.cluster().state())));
         operate(router, "remove", request -> ClusterPages.remove(status.cluster(), request));
         operate(router, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
+        operate(router, "partitions", request -> ClusterPages.split(status.cluster(), request));
         operate(router, "format", request -> status.raiseFormat());
     }
 

@@ -47,6 +47,7 @@ public final class PartitionVerticle extends VerticleBase {
     private volatile List<String> replicas;
     private volatile Consumer<Partition> onCommit = partition -> {};
     private volatile Optional<String> failure = Optional.empty();
+    private volatile boolean hasEnded;
     private boolean isStopping;
 
     /**
@@ -164,6 +165,24 @@ public final class PartitionVerticle extends VerticleBase {
             return end().onSuccess(
                             done -> vertx.setTimer(2 * wait, timer -> run = run.equals(last) ? Optional.empty() : run));
         });
+    }
+
+    /** Ends the partition for good: its children take its place once its replica has {@code ended}. Any thread. */
+    public void retire(Future<Void> ended) {
+        hasEnded = true;
+        context.runOnContext(nothing -> gate.committed(Long.MAX_VALUE));
+        // The children need its memory.
+        ended.onSuccess(done -> context.runOnContext(nothing -> run = Optional.empty()));
+    }
+
+    /** See {@link Partition#isDivided}. Called on the partition's loop. */
+    public boolean isDivided() {
+        return run.filter(one -> one.partition().isDivided()).isPresent();
+    }
+
+    /** Whether a split has ended it. Any thread. */
+    public boolean hasEnded() {
+        return hasEnded;
     }
 
     private Future<Void> onLoop(Supplier<Future<Void>> work) {
@@ -306,7 +325,9 @@ public final class PartitionVerticle extends VerticleBase {
 
     /** The partition may have been started again while a read waited. */
     private Optional<Partition> readable() {
-        return run.filter(PartitionRun::isReadable).map(PartitionRun::partition);
+        return run.filter(one -> !hasEnded && one.isReadable())
+                .map(PartitionRun::partition)
+                .filter(Partition::isDivided);
     }
 
     /** Lets {@code adder} add tasks for the leader, on the loop of a started partition. Any thread. */

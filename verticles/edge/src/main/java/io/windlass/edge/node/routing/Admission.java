@@ -22,6 +22,10 @@ final class Admission {
         whenLeft = action;
     }
 
+    boolean isIdle() {
+        return open.get() == 0;
+    }
+
     /** Whether the limit is reached. */
     boolean isFull() {
         return open.get() >= max;

@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -31,6 +32,11 @@ record CallRun<S>(
             if (SharedTable.STALE.equals(reply.answer())) {
                 ReplyWay<Reply> way = callers().home(onReply);
                 way.attempt(() -> service.align(feature, callers().home(areAlike -> attempt(way), false)));
+            } else if (Unavailable.SPLITTING.equals(reply.answer())) {
+                Runnable again = () -> attempt(onReply);
+                if (!service.isFounding(feature, again, onReply)) {
+                    again.run();
+                }
             } else {
                 onReply.accept(reply);
             }

@@ -167,7 +167,10 @@ final class CommandDelivery {
     }
 
     private void routeOrGiveUp() {
-        if (System.nanoTime() - deadlineNanos < 0) {
+        if (partition.hasEnded() && !isDoubtful) {
+            commands.answer(Unavailable.SPLITTING);
+            end();
+        } else if (!partition.hasEnded() && System.nanoTime() - deadlineNanos < 0) {
             route();
         } else {
             giveUp();

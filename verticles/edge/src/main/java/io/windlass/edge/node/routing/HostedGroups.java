@@ -8,26 +8,31 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Reply;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The partitions of a node by group. A missing group is created by its first write. The request
+ * The partitions of a node by group. Requests wait while a group splits. A missing group is created by its first write. The request
  * waits with a timeout, because creating a group needs all nodes of the cluster. Any thread.
  */
 final class HostedGroups {
     private static final long WAIT_MILLIS = 10_000;
     private static final int WAITING_MAX = 1_000;
+    private static final int HELD_MAX = 32_768;
 
     private final Vertx vertx;
     private final List<PartitionVerticle> expected = new CopyOnWriteArrayList<>();
-    private final List<Early> waiting = new ArrayList<>();
+    private final Set<Early> waiting = new LinkedHashSet<>();
     private volatile Map<String, HostedGroup> groups = Map.of();
+    private volatile Set<String> held = Set.of();
     private volatile GroupFounder founder = group -> {};
 
     /** A request waiting for its group; one of its two actions runs on the caller's loop. */
@@ -49,6 +54,17 @@ final class HostedGroups {
         Map<String, HostedGroup> more = new HashMap<>(groups);
         more.put(group, HostedGroup.of(partitions));
         groups = Map.copyOf(more);
+        expected.removeIf(PartitionVerticle::hasEnded);
+        release(group);
+    }
+
+    /** Lets new requests to a group wait until {@link #release}, or until it is hosted again. */
+    synchronized void hold(String group) {
+        held = Stream.concat(held.stream(), Stream.of(group)).collect(Collectors.toUnmodifiableSet());
+    }
+
+    synchronized void release(String group) {
+        held = held.stream().filter(one -> !one.equals(group)).collect(Collectors.toUnmodifiableSet());
         for (Early early : List.copyOf(waiting)) {
             if (early.group.equals(group) && waiting.remove(early)) {
                 early.home.put(early.again);
@@ -71,6 +87,16 @@ final class HostedGroups {
     /** The partitions of a feature, in order of number; none if its group is not there. */
     List<PartitionVerticle> of(Feature<?> feature) {
         return home(feature).partitions();
+    }
+
+    /** Whether requests to a group need not wait. */
+    boolean isServed(String group) {
+        return groups.containsKey(group) && !held.contains(group);
+    }
+
+    /** Whether this node has no command of a group in flight. */
+    boolean isIdle(String group) {
+        return groups.getOrDefault(group, HostedGroup.NONE).admission().isIdle();
     }
 
     /** The group that a feature lives in, or {@link HostedGroup#NONE}. */
@@ -110,7 +136,7 @@ final class HostedGroups {
      * waiting.
      */
     boolean isFounding(Feature<?> feature, Mailbox<Runnable> home, Runnable again, Runnable refusal) {
-        if (groups.containsKey(feature.group())) {
+        if (isServed(feature.group())) {
             return false;
         }
         if (outage(feature).isPresent()) {
@@ -128,10 +154,10 @@ final class HostedGroups {
 
     /** Queues or refuses the request; returns false if the group now exists. */
     private synchronized boolean await(Early early) {
-        if (groups.containsKey(early.group)) {
+        if (isServed(early.group)) {
             return false;
         }
-        if (waiting.size() < WAITING_MAX) {
+        if (waiting.size() < (held.isEmpty() ? WAITING_MAX : HELD_MAX)) {
             waiting.add(early);
         } else {
             early.home.put(early.refusal);
@@ -151,9 +177,11 @@ final class HostedGroups {
 
     /** The refusal while the group of a feature does not serve. */
     Reply starting(Feature<?> feature) {
-        return outage(feature)
-                .map(reason -> Reply.of(new Unavailable(Unavailable.Reason.NO_LEADER, reason)))
-                .orElseGet(NodeReplies::starting);
+        return held.contains(feature.group())
+                ? Reply.of(Unavailable.SPLITTING)
+                : outage(feature)
+                        .map(reason -> Reply.of(new Unavailable(Unavailable.Reason.NO_LEADER, reason)))
+                        .orElseGet(NodeReplies::starting);
     }
 
     Optional<String> outage(Feature<?> feature) {

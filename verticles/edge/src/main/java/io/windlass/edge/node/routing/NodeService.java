@@ -102,6 +102,15 @@ public final class NodeService implements Service, RunService {
         return routes;
     }
 
+    public GroupSplits splits() {
+        return new GroupSplits(groups, sharedTables, forwarding);
+    }
+
+    /** Adds a listener for the name of a group whose new partitions are served. It runs on any thread. */
+    public void whenSplit(Consumer<String> listener) {
+        relays.whenSplit(listener);
+    }
+
     @Override
     public Desks desks() {
         return desks;
@@ -363,7 +372,7 @@ public final class NodeService implements Service, RunService {
     }
 
     boolean isFounding(Feature<?> feature, Runnable again, Consumer<Reply> refusal) {
-        if (groups.home(feature).isThere()) {
+        if (groups.isServed(feature.group())) {
             return false;
         }
         // Creating a group needs every node, and an older one may not know the group.

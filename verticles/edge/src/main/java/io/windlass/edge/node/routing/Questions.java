@@ -87,6 +87,10 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
             ReplyWay<List<Reply>> home) {
         List<BoundLookup<S>> bound =
                 questions.stream().flatMap(one -> one.asLookup().stream()).toList();
+        if (partition.hasEnded()) {
+            home.accept(NodeReplies.repeated(questions.size(), Reply.of(Unavailable.SPLITTING)));
+            return;
+        }
         if (bound.size() < questions.size()) {
             home.accept(NodeReplies.repeated(
                     questions.size(), NodeReplies.elsewhere(partition.settings().number())));

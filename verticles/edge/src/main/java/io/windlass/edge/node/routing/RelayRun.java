@@ -137,7 +137,9 @@ final class RelayRun<T> {
 
     private void pause() {
         hurry = () -> {};
-        if (System.nanoTime() - deadlineNanos >= 0) {
+        if (partition.hasEnded()) {
+            fail(Unavailable.SPLITTING);
+        } else if (System.nanoTime() - deadlineNanos >= 0) {
             fail(NO_REPLICA);
         } else {
             home.later(() -> comeHome(this::round), BACKOFF.nanos(++pauses));

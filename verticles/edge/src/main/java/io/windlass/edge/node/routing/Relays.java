@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -21,6 +22,7 @@ import java.util.function.IntFunction;
 public final class Relays implements Uploads {
     private final HostedGroups groups;
     private final Map<String, Future<Void>> hosting = new ConcurrentHashMap<>();
+    private final List<Consumer<String>> onSplit = new CopyOnWriteArrayList<>();
     private volatile Optional<Relay> relay = Optional.empty();
 
     /** The memory for relayed tasks and their results. */
@@ -45,10 +47,19 @@ public final class Relays implements Uploads {
                 partition -> partition.onLocalChange(() -> partition.watches().departed()));
         List<Future<Void>> tables = partitions.stream().map(this::follow).toList();
         hosting.put(group, tables.get(0).map(known -> {
+            boolean isSplit =
+                    groups.all().stream().anyMatch(one -> one.settings().group().equals(group));
             groups.host(group, partitions);
             partitions.forEach(onHosted);
+            if (isSplit) {
+                onSplit.forEach(listener -> listener.accept(group));
+            }
             return null;
         }));
+    }
+
+    void whenSplit(Consumer<String> listener) {
+        onSplit.add(listener);
     }
 
     private Future<Void> follow(PartitionVerticle partition) {

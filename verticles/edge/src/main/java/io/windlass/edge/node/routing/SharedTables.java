@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -24,12 +25,16 @@ final class SharedTables {
     private final Map<Class<?>, Map<Integer, SharedTable>> published = new ConcurrentHashMap<>();
     private final Map<Class<?>, SharedTable> newest = new ConcurrentHashMap<>();
     private final Map<Integer, Set<Runnable>> waiting = new HashMap<>();
+    private final Set<Integer> ended = new HashSet<>();
 
     /**
      * Records a committed table version. Older versions, which a restarting partition reports while
      * it replays its log, are ignored. Any thread.
      */
     synchronized void published(int partition, SharedTable table) {
+        if (ended.contains(partition)) {
+            return;
+        }
         long before = version(partition);
         Map<Integer, SharedTable> versions =
                 published.computeIfAbsent(table.getClass(), type -> new ConcurrentHashMap<>());
@@ -42,6 +47,15 @@ final class SharedTables {
                         : Collections.max(versions.values(), order));
         if (version(partition) > before && waiting.containsKey(partition)) {
             waiting.remove(partition).forEach(Runnable::run);
+        }
+    }
+
+    /** Children begin with the tables of their parent, so that no version goes back while they recover. */
+    synchronized void split(int parent, List<Integer> children) {
+        ended.add(parent);
+        for (Map<Integer, SharedTable> versions : published.values()) {
+            Optional.ofNullable(versions.remove(parent))
+                    .ifPresent(table -> children.forEach(child -> versions.put(child, table)));
         }
     }
 

@@ -31,7 +31,7 @@ final class TableFollower {
     }
 
     private void next() {
-        if (partition.isLocal()) {
+        if (partition.isLocal() || partition.hasEnded()) {
             known.tryComplete();
         } else if (!isBusy) {
             isBusy = true;

@@ -135,6 +135,13 @@ public final class FeatureStates {
         }
 
         @Override
+        public Optional<String> obstacle() {
+            return all.stream()
+                    .flatMap(hosted -> hosted.obstacleToSplit().stream())
+                    .findFirst();
+        }
+
+        @Override
         public void divide(Fork fork) {
             all.forEach(hosted -> hosted.divide(tables.committed(), fork));
         }

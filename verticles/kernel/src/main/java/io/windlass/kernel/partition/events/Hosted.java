@@ -4,6 +4,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents.Logged;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.Tables;
@@ -45,5 +46,12 @@ public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier
 
     void divide(TableSource source, Fork fork) {
         feature.division().apply(committed, source, fork);
+    }
+
+    Optional<String> obstacleToSplit() {
+        Division<S> division = feature.division();
+        return division.missing(feature.tables()).isEmpty()
+                ? division.obstacle(committed)
+                : Optional.of("the tables of " + feature.name() + " cannot split");
     }
 }

@@ -108,6 +108,16 @@ final class SnapshotSchedule {
         return sequence > newestSequence && gainBytes > newestBytes && isFree();
     }
 
+    long newestSequence() {
+        return newestSequence;
+    }
+
+    /** Makes a snapshot without pauses between its parts. */
+    void hurry(Source source) {
+        make(source);
+        waiting = 1;
+    }
+
     private boolean isFree() {
         return !busy && world.clock().monotonicNanos() >= retriesAtNanos;
     }

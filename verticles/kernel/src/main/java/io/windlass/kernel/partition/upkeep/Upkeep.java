@@ -179,6 +179,14 @@ public final class Upkeep {
         }
     }
 
+    /** Whether a snapshot has the events up to {@code wanted}; if not, one begins as soon as possible. */
+    public boolean requireSnapshot(long wanted) {
+        if (schedule.newestSequence() < wanted && schedule.pays(sequence, Long.MAX_VALUE)) {
+            schedule.hurry(present);
+        }
+        return schedule.newestSequence() >= wanted;
+    }
+
     /**
      * Makes the snapshot of 00:00 UTC if the next frame, stamped {@code nextNanos}, begins a day.
      */

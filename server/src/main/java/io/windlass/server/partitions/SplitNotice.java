@@ -1,0 +1,61 @@
+package io.windlass.server.partitions;
+
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.record.StoredCode;
+import io.windlass.kernel.record.StoredCodes;
+import io.windlass.server.config.PartitionGroup;
+
+/**
+ * A stage of a split, as its driver tells every node. The answer is the node's reason against the split, or empty.
+ *
+ * <pre>group text | generation of the parents u8 | step u8 | detail text</pre>
+ *
+ * @param detail why an attempt has failed
+ */
+record SplitNotice(String group, int generation, Step step, String detail) {
+    /** The work of a node; its word is the state that operators see. */
+    enum Step implements StoredCode {
+        /** Only looks for a reason against the split. */
+        @Code(0)
+        CHECKING,
+        /** Makes snapshots, so that the children start fast. */
+        @Code(1)
+        PREPARING,
+        /** Holds new requests, and answers when those in flight have ended. */
+        @Code(2)
+        DRAINING,
+        /** Starts the children. */
+        @Code(3)
+        FORKING,
+        /** Serves requests until the next attempt. */
+        @Code(4)
+        WAITING,
+        /** Serves requests; no attempt follows. */
+        @Code(5)
+        FAILED,
+        /** Forgets an earlier failure; the driver may be ahead of this notice. */
+        @Code(6)
+        REQUESTED;
+
+        private static final StoredCodes<Step> CODES = StoredCodes.of(Step.class);
+    }
+
+    static SplitNotice of(PartitionGroup group, Step step) {
+        return new SplitNotice(group.name(), group.generation(), step, "");
+    }
+
+    byte[] encode() {
+        return new Sink(64)
+                .text(group)
+                .u8(generation)
+                .u8(step.code())
+                .text(detail)
+                .toBytes();
+    }
+
+    static SplitNotice read(byte[] bytes) {
+        Source source = new Source(bytes);
+        return new SplitNotice(source.text(), source.u8(), Step.CODES.get(source.u8()), source.text());
+    }
+}

@@ -1,0 +1,139 @@
+package io.windlass.server.partitions;
+
+import io.vertx.core.Future;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.format.RaiseFormat;
+import io.windlass.kernel.format.SplitState.InspectSplit;
+import io.windlass.kernel.format.SplitState.MarkSplit;
+import io.windlass.kernel.format.SplitState.Report;
+import io.windlass.kernel.format.SplitState.Stage;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.rule.Command;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.PartitionGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Checks a request to split a group, and logs it in the group's lowest partition. Used on the loop of the node's partitions. */
+record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes) {
+    Future<Answer> split(String name, int count, boolean isDryRun) {
+        Optional<PartitionGroup> found = maker.config()
+                .groups()
+                .named(name)
+                .filter(group -> group.kind() == GroupKind.MONEY || group.kind() == GroupKind.LIVE);
+        if (found.isEmpty()) {
+            return refuse("group", "group must be money or live, and switched on");
+        }
+        PartitionGroup group = found.get();
+        if (count == group.partitions()) {
+            return nodes.isPending(group)
+                    ? begun(group.in(group.generation() - 1))
+                    : Future.succeededFuture(Answer.done(plan(group)));
+        }
+        if (count != 2 * group.partitions()) {
+            return refuse("count", "count must be " + 2 * group.partitions() + ", twice the present number");
+        }
+        if (count > Lineage.PARTITIONS_MAX || group.generation() == Lineage.GENERATIONS_MAX) {
+            return refuse(
+                    "count",
+                    "a group has at most " + Lineage.PARTITIONS_MAX + " partitions, and splits at most "
+                            + Lineage.GENERATIONS_MAX + " times");
+        }
+        if (!maker.service().isOpen()) {
+            return later("the node is starting");
+        }
+        if (!maker.service().writes(FormatFeature.NEWEST)) {
+            return Future.succeededFuture(FormatFeature.TOO_NEW);
+        }
+        if (partitions.groups().stream().noneMatch(own -> own.kind() == group.kind())) {
+            return refuse("group", name + " has no data yet: set groups." + name + ".partitions instead");
+        }
+        return partitions.forks().isForking(group)
+                ? begun(group)
+                : submit(group.first(), SplitDriver.READ_STAGE, answer -> {
+                    Report now = Report.of(answer);
+                    return now.stage() == Stage.OPEN
+                            ? check(
+                                    group,
+                                    () -> isDryRun
+                                            ? Future.succeededFuture(
+                                                    Answer.done(plan(group.in(group.generation() + 1))))
+                                            : request(group, now))
+                            : begun(group);
+                });
+    }
+
+    private Future<Answer> check(PartitionGroup group, Supplier<Future<Answer>> then) {
+        ClusterView view = partitions.cluster();
+        if (!view.moves(view.placement()).isEmpty()) {
+            return later("replicas are moving: wait until GET /v1/cluster lists no moves");
+        }
+        return nodes.tell(SplitNotice.of(group, SplitNotice.Step.CHECKING))
+                .compose(why -> why.isEmpty() ? each(group, new InspectSplit(), then) : later(why));
+    }
+
+    /** A single node has not logged its format, which rules for several partitions wait for. */
+    private Future<Answer> request(PartitionGroup group, Report now) {
+        return each(
+                group,
+                new RaiseFormat(FormatFeature.NEWEST),
+                () -> submit(
+                        group.first(),
+                        new MarkSplit(now.attempt() + 1, Stage.REQUESTED, 2 * group.partitions()),
+                        done -> nodes.tell(SplitNotice.of(group, SplitNotice.Step.REQUESTED))
+                                .compose(told -> begun(group))));
+    }
+
+    private Future<Answer> each(PartitionGroup group, Command<Formats> command, Supplier<Future<Answer>> then) {
+        List<Future<Reply>> replies = group.numbers().stream()
+                .map(number -> maker.service().splits().submit(number, command))
+                .toList();
+        return Future.all(replies)
+                .compose(all -> replies.stream()
+                        .map(Future::result)
+                        .filter(reply -> !reply.isAccepted())
+                        .findFirst()
+                        .map(refusal -> Future.succeededFuture(refusal.answer()))
+                        .orElseGet(then));
+    }
+
+    private Future<Answer> submit(int partition, Command<Formats> command, Function<Answer, Future<Answer>> then) {
+        return maker.service()
+                .splits()
+                .submit(partition, command)
+                .compose(reply ->
+                        reply.isAccepted() ? then.apply(reply.answer()) : Future.succeededFuture(reply.answer()));
+    }
+
+    private static Future<Answer> begun(PartitionGroup group) {
+        return Future.succeededFuture(
+                new Answer.Accepted(Answer.Success.PENDING, plan(group.in(group.generation() + 1))));
+    }
+
+    private static Document plan(PartitionGroup group) {
+        return out -> {
+            out.text("group", group.name());
+            out.number("count", group.partitions());
+            out.texts(
+                    "partitions", group.numbers().stream().map(Object::toString).toList());
+        };
+    }
+
+    private static Future<Answer> later(String why) {
+        return Future.succeededFuture(new Unavailable(Unavailable.Reason.STARTING, why));
+    }
+
+    private static Future<Answer> refuse(String field, String detail) {
+        return Future.succeededFuture(new Malformed(FieldType.INVALID_FIELD, field, detail));
+    }
+}

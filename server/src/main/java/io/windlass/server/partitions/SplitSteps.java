@@ -1,0 +1,224 @@
+package io.windlass.server.partitions;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.cluster.PeerNetwork;
+import io.windlass.edge.disk.DiskBudget;
+import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.edge.node.routing.GroupSplits;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.placement.PlacedNode;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.MemoryBudget;
+import io.windlass.server.config.PartitionGroup;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Carries out on this node what the driver of a split tells all nodes. Used on the loop of the node's partitions. */
+final class SplitSteps {
+    private static final Duration PREPARE_TIME = Duration.ofSeconds(60);
+    private static final Duration CALL_TIME = Duration.ofSeconds(1);
+
+    /** Requests in flight get so long to end. */
+    private static final Duration IDLE_TIME = Duration.ofMillis(400);
+
+    /** A driver that has said nothing for so long has failed. */
+    private static final long HOLD_MILLIS = 5_000;
+
+    private static final long LOOK_MILLIS = 5;
+
+    /** A child copies the open segment, and begins another. */
+    private static final int SEGMENTS_NEEDED = 2;
+
+    private final Context context;
+    private final Replicas maker;
+    private final NodePartitions partitions;
+    private final DiskBudget disk;
+    private final Optional<PeerNetwork> peers;
+    private final Map<String, SplitNotice> newest = new ConcurrentSkipListMap<>();
+
+    SplitSteps(
+            Context context, Replicas maker, NodePartitions partitions, DiskBudget disk, Optional<PeerNetwork> peers) {
+        this.context = context;
+        this.maker = maker;
+        this.partitions = partitions;
+        this.disk = disk;
+        this.peers = peers;
+        peers.ifPresent(network -> network.calls(PeerLink.SPLITS)
+                .serve((node, request, onAnswer) -> context.runOnContext(nothing -> take(SplitNotice.read(request))
+                        .onSuccess(why -> onAnswer.accept(why.getBytes(StandardCharsets.UTF_8))))));
+    }
+
+    /** Tells all nodes; completes with the first reason against the split, or with an empty text. */
+    Future<String> tell(SplitNotice notice) {
+        List<Future<String>> answers = new ArrayList<>();
+        peers.ifPresent(network -> network.others().stream()
+                .filter(node -> !partitions.cluster().placement().is(node, PlacedNode.State.REMOVED))
+                .forEach(node -> answers.add(call(network, node, notice))));
+        answers.add(take(notice));
+        return Future.all(answers)
+                .map(all -> answers.stream()
+                        .map(Future::result)
+                        .filter(why -> !why.isEmpty())
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    /** The splits that have begun and whose children are not served yet, and failed ones. Any thread. */
+    List<Document> progress() {
+        return newest.values().stream()
+                .<Document>map(notice -> out -> {
+                    out.text("group", notice.group());
+                    out.number(
+                            "count",
+                            maker.config()
+                                    .groups()
+                                    .named(notice.group())
+                                    .orElseThrow()
+                                    .in(notice.generation() + 1)
+                                    .partitions());
+                    out.text("state", notice.step().name().toLowerCase(Locale.ROOT));
+                    out.text("detail", notice.detail());
+                })
+                .toList();
+    }
+
+    /** Whether this node waits for the children of a group. Any thread. */
+    boolean isPending(PartitionGroup group) {
+        return Optional.ofNullable(newest.get(group.name()))
+                .filter(notice -> notice.generation() < group.generation())
+                .isPresent();
+    }
+
+    /** The children of a group are served. Any thread. */
+    void finished(String group) {
+        newest.remove(group);
+    }
+
+    private Future<String> call(PeerNetwork network, String node, SplitNotice notice) {
+        Promise<String> answer = Promise.promise();
+        network.calls(PeerLink.SPLITS)
+                .call(
+                        node,
+                        List.of(notice.encode()),
+                        notice.step() == SplitNotice.Step.PREPARING ? PREPARE_TIME : CALL_TIME,
+                        bytes -> context.runOnContext(nothing ->
+                                answer.complete(bytes.map(why -> new String(why, StandardCharsets.UTF_8))
+                                        .orElse("node " + node + " is down: start it, or remove it"))));
+        return answer.future();
+    }
+
+    private Future<String> take(SplitNotice notice) {
+        Optional<PartitionGroup> own = maker.config()
+                .groups()
+                .named(notice.group())
+                .filter(group -> group.generation() == notice.generation());
+        if (own.isEmpty()) {
+            return Future.succeededFuture(named("does not serve the present partitions of " + notice.group()));
+        }
+        PartitionGroup group = own.get();
+        if (partitions.forks().isForking(group)) {
+            return Future.succeededFuture("");
+        }
+        if (notice.step() == SplitNotice.Step.REQUESTED) {
+            newest.merge(group.name(), notice, (old, now) -> old.step() == SplitNotice.Step.FAILED ? now : old);
+        } else if (notice.step() != SplitNotice.Step.CHECKING) {
+            newest.put(group.name(), notice);
+        }
+        return switch (notice.step()) {
+            case CHECKING ->
+                Future.succeededFuture(obstacle(group).map(this::named).orElse(""));
+            case REQUESTED -> Future.succeededFuture("");
+            case PREPARING ->
+                Future.join(replicas(group).map(this::snapshot).toList()).map("");
+            case DRAINING -> hold(group, notice).map("");
+            case FORKING -> {
+                partitions.forks().fork(group, group.generation() + 1);
+                yield Future.succeededFuture("");
+            }
+            case WAITING, FAILED -> {
+                maker.service().splits().release(group.name());
+                yield Future.succeededFuture("");
+            }
+        };
+    }
+
+    private String named(String trouble) {
+        return "node " + maker.config().peers().node() + " " + trouble;
+    }
+
+    private Stream<PartitionVerticle> replicas(PartitionGroup group) {
+        return group.numbers().stream()
+                .flatMap(number -> partitions.partition(number).stream())
+                .filter(PartitionVerticle::isLocal);
+    }
+
+    /** Each child loads all tables of its parent before it drops half of them. */
+    private Optional<String> obstacle(PartitionGroup group) {
+        MemoryBudget memory = maker.config().memory();
+        long tables = partitions.tableBytes(group);
+        long free = memory.limit()
+                - memory.pools().values().stream().mapToLong(MemoryPool::used).sum();
+        if (free < 2 * tables) {
+            return Optional.of("needs " + 2 * tables + " bytes of free memory for the split, and has " + free
+                    + ": raise its heap");
+        }
+        long files = 2 * tables
+                + replicas(group).count() * SEGMENTS_NEEDED * maker.config().segmentBytes();
+        long room = disk.freeBytes() - disk.reserveBytes();
+        if (room < files) {
+            return Optional.of("needs " + files + " bytes of free disk for the split, and has " + Math.max(0, room)
+                    + ": make room");
+        }
+        return partitions.trouble().map(why -> "is not ready: " + why);
+    }
+
+    private Future<Void> snapshot(PartitionVerticle partition) {
+        AtomicLong wanted = new AtomicLong(-1);
+        AtomicBoolean isDone = new AtomicBoolean();
+        return await(
+                PREPARE_TIME.dividedBy(2),
+                () -> isDone.get()
+                        || !partition.send(replica -> {
+                            wanted.compareAndSet(-1, replica.committed().sequence());
+                            isDone.set(replica.upkeep().requireSnapshot(wanted.get()));
+                        }));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal notice renews the hold.
+    private Future<Void> hold(PartitionGroup group, SplitNotice notice) {
+        GroupSplits splits = maker.service().splits();
+        splits.hold(group.name());
+        maker.vertx().setTimer(HOLD_MILLIS, timer -> {
+            if (newest.get(group.name()) == notice && !partitions.forks().isForking(group)) {
+                splits.release(group.name());
+            }
+        });
+        return await(IDLE_TIME, () -> splits.isIdle(group.name()));
+    }
+
+    /** Completes when a condition holds, or after {@code limit}. */
+    private Future<Void> await(Duration limit, BooleanSupplier condition) {
+        long end = System.nanoTime() + limit.toNanos();
+        Promise<Void> done = Promise.promise();
+        maker.vertx().setPeriodic(LOOK_MILLIS, timer -> {
+            if (condition.getAsBoolean() || System.nanoTime() - end > 0) {
+                maker.vertx().cancelTimer(timer);
+                done.complete();
+            }
+        });
+        return done.future();
+    }
+}

@@ -1,0 +1,48 @@
+package io.windlass.edge.node.routing;
+
+import io.vertx.core.Future;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.rule.Command;
+
+/** The side of a node's service that a split of a group needs. Used on event loops. */
+public final class GroupSplits {
+    private final HostedGroups groups;
+    private final SharedTables tables;
+    private final Forwarding forwarding;
+
+    GroupSplits(HostedGroups groups, SharedTables tables, Forwarding forwarding) {
+        this.groups = groups;
+        this.tables = tables;
+        this.forwarding = forwarding;
+    }
+
+    /** Lets new requests wait until {@link #release}, or until the children are served. */
+    public void hold(String group) {
+        groups.hold(group);
+    }
+
+    public void release(String group) {
+        groups.release(group);
+    }
+
+    /** Whether this node has no command of the group in flight. */
+    public boolean isIdle(String group) {
+        return groups.isIdle(group);
+    }
+
+    /** Has the leader of a partition decide a command, also while the group is held. */
+    public Future<Reply> submit(int partition, Command<Formats> command) {
+        return groups.numbered(partition)
+                .map(found -> Future.<Reply>future(
+                        reply -> forwarding.deliver(FormatFeature.ONLY, found, command, reply::complete)))
+                .orElseGet(() -> Future.succeededFuture(NodeReplies.starting()));
+    }
+
+    /** Passes the shared tables of a partition that has ended on to its descendants. */
+    public void inherit(int parent, int generation) {
+        tables.split(parent, Lineage.descendants(parent, generation).boxed().toList());
+    }
+}
