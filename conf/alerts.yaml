@@ -223,6 +223,14 @@ groups:
           summary: "The tables of partition {{ $labels.partition }} on {{ $labels.instance }} fill {{ $value | humanize1024 }}B"
           description: "From two thirds of the limit on, new things are refused. Raise the heap, or the part in memory.parts."
 
+      - alert: WindlassPartitionNearlyFull
+        expr: avg_over_time(windlass_partition_utilization[15m]) > 0.8
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
+          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance."
+
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2
         for: 10m

@@ -59,6 +59,9 @@ async function nodesPage() {
   const count = (/** @type {(row: Json) => boolean} */ test) => state.partitions.filter(test).length;
   return html`${sectionHeading(cluster, operations(state))}
   ${state.rebalancing ? notice(`A rebalance is running: ${counted(state.moves.length, 'move')} left.`, 'warn') : ''}
+  ${state.splits.map((/** @type {Json} */ { group, count: to, state: step, detail }) => notice(
+    `The split of ${group} into ${to} partitions: ${step}${detail && `, since ${detail}`}.`,
+    step === 'failed' ? 'bad' : 'warn'))}
   ${info.partitions.map((/** @type {Json} */ row) => row.failure
     && notice(`This node's replica of partition ${row.partition} has failed: ${row.failure}`, 'bad'))}
   ${card('Nodes', table('Nodes', [
@@ -73,8 +76,10 @@ async function nodesPage() {
 }
 
 /** The growth of a counter over all partitions of money. @param {Json} before @param {Json} now @param {string} name */
-const growth = (before, now, name) => now.partitions.reduce((/** @type {number} */ sum, /** @type {Json} */ one,
-  /** @type {number} */ i) => sum + ((one[name] - before.partitions[i][name]) || 0), 0);
+const growth = (before, now, name) => now.partitions.reduce((/** @type {number} */ sum, /** @type {Json} */ one) => {
+  const earlier = before.partitions.find((/** @type {Json} */ other) => other.partition === one.partition);
+  return sum + ((one[name] - earlier?.[name]) || 0);
+}, 0);
 
 /**
  * The latency in ms below which a share of the answers between two histograms lies; NaN without answers.

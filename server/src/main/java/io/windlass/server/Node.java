@@ -154,12 +154,12 @@ final class Node {
 
     private NodePartitions partitions() {
         return new NodePartitions(
-                disk,
                 counts,
                 new Replicas(
                         config,
                         vertx,
                         machine,
+                        disk,
                         features,
                         service,
                         registry,

@@ -18,6 +18,8 @@ import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.Planner;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -75,7 +77,7 @@ public record ClusterAdmin(
         if (!view().isPlaced()) {
             return isDryRun
                     ? refuse("dry_run", "a dry run of a removal needs peers.replicas")
-                    : partitions.remove(node).map(numbers -> Answer.done(left(node, numbers)));
+                    : removeFromLed(node).map(numbers -> Answer.done(left(node, numbers)));
         }
         if (!placement.nodes().containsKey(node) && !config.peers().names().contains(node)) {
             return refuse(
@@ -115,6 +117,19 @@ public record ClusterAdmin(
     @Override
     public Future<Answer> split(String group, int count, boolean isDryRun) {
         return partitions.forks().split(group, count, isDryRun);
+    }
+
+    /** Removes {@code node} from all partitions led here; completes with those that it has left. */
+    private Future<List<String>> removeFromLed(String node) {
+        Map<Integer, Future<Boolean>> removals = new ConcurrentSkipListMap<>();
+        partitions
+                .replicas()
+                .forEach(replica -> removals.put(replica.watch().standing().partition(), replica.remove(node)));
+        return Future.all(List.copyOf(removals.values()))
+                .map(done -> removals.keySet().stream()
+                        .filter(number -> removals.get(number).result())
+                        .map(Object::toString)
+                        .toList());
     }
 
     private ClusterView view() {

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerNetwork;
-import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.partition.node.Headroom;
@@ -62,7 +61,7 @@ public final class NodePartitions {
     private boolean isStopping;
 
     /** Partitions that have not started. */
-    public NodePartitions(FileDisk disk, GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
+    public NodePartitions(GroupCounts counts, Replicas maker, Optional<PeerNetwork> peers) {
         this.placement = new NodePlacement(maker, peers);
         this.vertx = maker.vertx();
         this.context = vertx.getOrCreateContext();
@@ -71,7 +70,7 @@ public final class NodePartitions {
         this.service = maker.service();
         this.maker = maker;
         this.threads = maker.threads(sends -> peers.ifPresent(network -> network.execute(sends)));
-        this.forks = new GroupForks(context, maker, this, new ForkedFiles(disk, counts), peers);
+        this.forks = new GroupForks(context, maker, this, new ForkedFiles(maker.disk(), counts), peers);
     }
 
     /**
@@ -216,7 +215,7 @@ public final class NodePartitions {
                 group.equals(config.money()) && config.peers().names().size() > 1;
         OpenGroup opening = new OpenGroup(own, mustOpen, known, () -> {
             service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
-            align(group);
+            maker.align(group);
             forks.served(group, own.get(0).verticle());
         });
         return deployed.onSuccess(done -> {
@@ -243,7 +242,7 @@ public final class NodePartitions {
         }
         PartitionGroup group = config.groups().having(number).orElseThrow();
         HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
-        replica.watch().whenBack(() -> align(group));
+        replica.watch().whenBack(() -> maker.align(group));
         partition
                 .start(replica, () -> openings.values().forEach(OpenGroup::look))
                 .onSuccess(moved -> forks.delete(number))
@@ -283,15 +282,6 @@ public final class NodePartitions {
         return placement;
     }
 
-    /** Brings shared tables up to date in a partition that was down while they changed. */
-    private void align(PartitionGroup group) {
-        if (service.isOpen()) {
-            maker.features().stream()
-                    .filter(feature -> feature.group().equals(group.name()))
-                    .forEach(feature -> service.align(feature, areAlike -> {}));
-        }
-    }
-
     /** Makes the present content of the journals dispensable. Any thread. */
     public void renewJournals() {
         context.runOnContext(nothing -> threads.renewJournals());
@@ -315,17 +305,6 @@ public final class NodePartitions {
     public Future<Void> handOver() {
         placement.handOver();
         return Future.join(replicas().map(HostedPartition::handOver).toList()).mapEmpty();
-    }
-
-    /** Removes {@code node} from all partitions led here; completes with those that it has left. */
-    Future<List<String>> remove(String node) {
-        Map<Integer, Future<Boolean>> removals = new ConcurrentSkipListMap<>();
-        replicas().forEach(replica -> removals.put(replica.watch().standing().partition(), replica.remove(node)));
-        return Future.all(List.copyOf(removals.values()))
-                .map(done -> removals.keySet().stream()
-                        .filter(number -> removals.get(number).result())
-                        .map(Object::toString)
-                        .toList());
     }
 
     /** Finishes what is in flight in all partitions and closes their logs. */
@@ -354,7 +333,7 @@ public final class NodePartitions {
         return NodePartition.trouble(List.copyOf(all.values()));
     }
 
-    private Stream<HostedPartition> replicas() {
+    Stream<HostedPartition> replicas() {
         return all.values().stream().flatMap(partition -> partition.replica().stream());
     }
 

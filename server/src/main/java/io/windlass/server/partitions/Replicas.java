@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
+import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
@@ -36,6 +37,7 @@ import java.util.function.UnaryOperator;
  * @param config the parsed settings
  * @param vertx runs them
  * @param machine the resources that they share
+ * @param disk the data directory
  * @param features all features of the node
  * @param service notified of changes to shared tables
  * @param registry receives their meters
@@ -45,6 +47,7 @@ public record Replicas(
         NodeConfig config,
         Vertx vertx,
         NodeResources machine,
+        FileDisk disk,
         List<Feature<?>> features,
         NodeService service,
         MeterRegistry registry,
@@ -78,6 +81,7 @@ public record Replicas(
                 new PartitionMeters(registry, number, partition.settings().features());
         PartitionSettings settings = config.replica(partition.settings(), placement, share);
         meters.watchSpace(() -> settings.limits().stateNow().tableBytes());
+        meters.watchUtilization(() -> settings.limits().stateNow().openingBytes(), disk.budget()::usedShare);
         return new HostedPartition(
                 vertx,
                 partition,
@@ -112,5 +116,14 @@ public record Replicas(
         return isSeparate
                 ? new SeparateLoops(vertx, Math.min(loops, group.numbers().size()))::host
                 : UnaryOperator.identity();
+    }
+
+    /** Brings shared tables up to date in a partition that was down while they changed. */
+    void align(PartitionGroup group) {
+        if (service.isOpen()) {
+            features.stream()
+                    .filter(feature -> feature.group().equals(group.name()))
+                    .forEach(feature -> service.align(feature, areAlike -> {}));
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -33,6 +34,7 @@ public final class PartitionMeters {
     private volatile long firstSequence = 1;
     private volatile int damagedFiles;
 
+    private final Utilization utilization = new Utilization();
     private final MeterRegistry registry;
     private final String number;
     private final Timer commits;
@@ -196,6 +198,15 @@ public final class PartitionMeters {
     }
 
     /** The partition has stopped and will be started again. */
+    /** Registers the shares in use; {@code openingBytes} is the size of the tables at which nothing new is created. */
+    public void watchUtilization(LongSupplier openingBytes, DoubleSupplier disk) {
+        utilization.register(registry, number, () -> (double) tableBytes / openingBytes.getAsLong(), disk);
+    }
+
+    Utilization utilization() {
+        return utilization;
+    }
+
     void logCut() {
         cuts.increment();
     }

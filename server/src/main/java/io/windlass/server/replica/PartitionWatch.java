@@ -165,6 +165,7 @@ public final class PartitionWatch extends FileNews {
     void look() {
         boolean isLed = standing.leader().isPresent() || standing.isNew() || !standing.isRunning();
         leaders.look(isLed).ifPresent(LOG::warn);
+        meters.utilization().measure();
     }
 
     /** Registers the replica lag gauge. */
@@ -206,6 +207,7 @@ public final class PartitionWatch extends FileNews {
 
     @Override
     public void recovered(long frames, long replayed) {
+        meters.utilization().watchLoop();
         restarts.recovered(System.nanoTime());
         long nanos = System.nanoTime() - replayFromNanos;
         LOG.info(

@@ -38,8 +38,8 @@ class SplitIT {
             open(node);
             Got first = node.post("/v1/transfers", transfer(0, "first")).expect(200);
             String cluster = node.get("/v1/info").at("/cluster_id");
-            Splits.request(node, MONEY, 3).expect(400).has("/field", "count");
-            Splits.request(node, "metrics", 2).expect(400).has("/field", "group");
+            Splits.request(node, MONEY, 3).expect(400).has("/errors/0/pointer", "/count");
+            Splits.request(node, "metrics", 2).expect(400).has("/errors/0/pointer", "/group");
             node.post("/v1/cluster/partitions", "{\"group\":\"money\",\"cuont\":2}")
                     .expect(400);
             node.post("/v1/cluster/partitions?dry_run=true", "{\"group\":\"money\",\"count\":2}")

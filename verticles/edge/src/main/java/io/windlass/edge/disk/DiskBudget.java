@@ -81,6 +81,11 @@ public final class DiskBudget {
         return last.reserve;
     }
 
+    /** The share of the disk that is not free, from 0 to 1. */
+    public double usedShare() {
+        return 1 - (double) freeBytes() / place.getTotalSpace();
+    }
+
     private Reading read() {
         long free = place.getUsableSpace();
         long reserve = wantedBytes > 0 ? wantedBytes : usualReserve(place.getTotalSpace());

@@ -114,4 +114,9 @@ public sealed interface PackedCommands<S> permits Packed, PackedItems {
     default int round(int index) {
         return 0;
     }
+
+    /** Whether they were packed for a group of one partition, and are refused once it has split. */
+    default boolean needsOnePartition() {
+        return false;
+    }
 }

@@ -1,7 +1,6 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.packed.OutgoingRun;
@@ -54,9 +53,8 @@ public final class Partition implements Consensus.Listener {
     private final FrameBuilder builder;
     private final Decider decider;
     private final InFlight inFlight;
+    private final FrameProposals proposals;
     private Phase phase = Phase.RECOVERING;
-    private Moment decided;
-    private int term;
     private Optional<Runnable> whenIdle = Optional.empty();
 
     /**
@@ -103,7 +101,8 @@ public final class Partition implements Consensus.Listener {
         this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
         this.decider = new Decider(hosts::isPaused, builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
-        this.decided = applied.end();
+        Runnable sealRows = () -> tables.seal(hosts.format(consensus, observer));
+        this.proposals = new FrameProposals(builder, decider, inFlight, consensus, world.clock(), sealRows);
     }
 
     /** Recovers from the newest snapshot and the log after it, and joins the group. */
@@ -136,7 +135,7 @@ public final class Partition implements Consensus.Listener {
                     && (inbox.hasNext() || builder.chain.isWriting())
                     && decider.hasRoom()
                     && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
-                decideFrame();
+                proposals.decide();
             }
         });
         leaveIfIdle();
@@ -262,11 +261,10 @@ public final class Partition implements Consensus.Listener {
         }
         guarded(() -> {
             phase = Phase.LEADING;
-            term = newTerm;
-            decided = applied.end();
+            proposals.lead(newTerm, applied.end());
             builder.chain.resume();
             if (!isDivided()) {
-                divide();
+                proposals.divide();
             }
             inbox.elsewhere(false);
             inbox.addFirst(Genesis.commands(hosts, world.clock().monotonicNanos(), observer::ready));
@@ -288,7 +286,6 @@ public final class Partition implements Consensus.Listener {
         }
         phase = Phase.FOLLOWING;
         tables.drop();
-        decided = applied.end();
         inFlight.leave();
         decider.leave();
         inbox.elsewhere(leader.isPresent());
@@ -326,31 +323,6 @@ public final class Partition implements Consensus.Listener {
 
     private Phase phaseForCommands() {
         return whenIdle.isPresent() ? Phase.STOPPED : phase;
-    }
-
-    private void decideFrame() {
-        // Time stands still during a chain, so that nothing expires between its frames.
-        long time = Math.max(builder.chain.isWriting() ? 0 : world.clock().epochNanos(), decided.timeNanos() + 1);
-        builder.begin(number, decided.sequence() + 1, time);
-        decider.fill();
-        if (builder.count() == 0) {
-            inFlight.promise(builder.takePromises());
-            return;
-        }
-        tables.seal(hosts.format(consensus, observer));
-        decided = builder.last();
-        DecidedFrame frame = builder.end(term, world.clock().monotonicNanos());
-        inFlight.add(frame);
-        consensus.propose(term, frame.events());
-    }
-
-    /** The frame is not in flight as others are: it commits like a foreign one, past the pending layer. */
-    private void divide() {
-        builder.begin(number, decided.sequence() + 1, Math.max(world.clock().epochNanos(), decided.timeNanos() + 1));
-        builder.add(SplitState.divided(number));
-        decided = builder.last();
-        consensus.propose(
-                term, builder.end(term, world.clock().monotonicNanos()).events());
     }
 
     private void commit(int inTerm, Consensus.Proposal events, FrameLocation place) {

@@ -34,6 +34,10 @@ final class PackedCall<S> {
 
     /** Sends the commands; {@code onDone} runs on {@code home}, the caller's mailbox. */
     void start(Mailbox<Runnable> home, Runnable onDone) {
+        if (partitions.size() > 1 && packed.needsOnePartition()) {
+            home.put(() -> refuse(packed, Reply.of(Unavailable.SPLITTING), onDone));
+            return;
+        }
         Optional<Plan<S>> before = before();
         if (before.isEmpty()) {
             route(home, onDone);

@@ -245,6 +245,11 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     }
 
     @Override
+    public boolean needsOnePartition() {
+        return outcomes.keepsAnswers();
+    }
+
+    @Override
     public void stands(int index, int partition, long sequence) {
         outcomes.stands(index, partition, sequence);
     }
