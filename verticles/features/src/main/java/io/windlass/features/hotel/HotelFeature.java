@@ -13,6 +13,7 @@ import io.windlass.features.hotel.billing.MoneyNews;
 import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
+import io.windlass.features.hotel.state.HotelDivision;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
@@ -32,6 +33,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -108,6 +110,11 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
     @Override
     public List<RowType<?>> tables() {
         return Hotels.TABLES;
+    }
+
+    @Override
+    public Division<Hotels> division() {
+        return HotelDivision.rules();
     }
 
     @Override

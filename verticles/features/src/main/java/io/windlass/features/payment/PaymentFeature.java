@@ -42,6 +42,7 @@ import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.sandbox.ProviderEvent;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.sellers.SellerEvent;
+import io.windlass.features.payment.state.PaymentDivision;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -63,6 +64,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -191,6 +193,11 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
     @Override
     public List<RowType<?>> tables() {
         return Payments.TABLES;
+    }
+
+    @Override
+    public Division<Payments> division() {
+        return PaymentDivision.rules();
     }
 
     @Override

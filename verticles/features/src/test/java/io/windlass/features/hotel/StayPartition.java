@@ -1,21 +1,30 @@
 package io.windlass.features.hotel;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.SavedTables;
 import io.windlass.kernel.table.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The wallet, payments and hotels on one set of tables, without log, disk or threads. */
 final class StayPartition {
@@ -25,6 +34,7 @@ final class StayPartition {
     Tables tables;
     long nowNanos = 1_800_000_000_000_000_000L;
     private Aged aged;
+    private int partition = 1;
 
     /** A feature with its two views of the tables. */
     final class Hosted<S> {
@@ -66,6 +76,11 @@ final class StayPartition {
             feature.genesis(decided).forEach(this::submit);
         }
 
+        private void divide(Fork fork) {
+            assertTrue(feature.division().isDrained(committed, tables.committed()), feature.name());
+            feature.division().apply(committed, tables.committed(), fork);
+        }
+
         private void work() {
             read(rows -> feature.due(rows, Deadlines.at(nowNanos))).forEach(this::submit);
         }
@@ -73,6 +88,13 @@ final class StayPartition {
         private <R> void sendTo(Hosted<R> receiver) {
             if (((ChannelState) committed).channels().open() == 0) {
                 return;
+            }
+            for (int old = 0; old < Lineage.generation(partition); old++) {
+                for (int system : List.of(1, 6, 7)) {
+                    int address = ChannelAddress.of(Lineage.in(old, partition), system);
+                    Channels channels = ((ChannelState) committed).channels();
+                    assertEquals(channels.confirmed(address), channels.sent(address), "mail to an ended partition");
+                }
             }
             Mail.to(receiver.feature, committed).forEach(receiver::submit);
             Mail.taken(feature, committed, receiver.feature).forEach(this::submit);
@@ -91,7 +113,8 @@ final class StayPartition {
 
     void restore(byte[] backup) {
         tables = new Tables(
-                features.stream().flatMap(one -> one.tables().stream()).toList());
+                Stream.concat(features.stream().flatMap(one -> one.tables().stream()), Stream.of(Forks.TABLE))
+                        .toList());
         SavedTables.load(tables, backup);
         aged = new Aged(tables.ageing());
         hosts = features.stream().<Hosted<?>>map(one -> new Hosted<>(one)).toList();
@@ -112,6 +135,17 @@ final class StayPartition {
     }
 
     Moment moment(int ahead) {
-        return new Moment(1, (long) log.size() + ahead, nowNanos);
+        return new Moment(partition, (long) log.size() + ahead, nowNanos);
+    }
+
+    /** A split whose heir gets all slots: every stored number of a partition is now that of an ancestor. */
+    void split() {
+        if (Lineage.generation(partition) < Lineage.GENERATIONS_MAX) {
+            partition = Lineage.in(Lineage.generation(partition) + 1, partition);
+            Fork fork = Fork.of(partition, 1, log.size());
+            new Forks(tables.committed()).add(fork);
+            hosts.forEach(one -> one.divide(fork));
+            tables.settled();
+        }
     }
 }

@@ -39,8 +39,12 @@ public final class StayRun {
     private boolean losesRequest;
     private int restores;
 
+    /** Apart from the other dice, so that a seed tells the same story with and without splits. */
+    private final SplittableRandom splits;
+
     StayRun(long seed) {
         random = new SplittableRandom(seed);
+        splits = new SplittableRandom(~seed);
         inn = new Inn(seed % 3 == 0 ? 0 : Integer.MAX_VALUE);
     }
 
@@ -68,11 +72,13 @@ public final class StayRun {
         inn.client.format = random.nextInt(4) == 0 ? 3 : 4;
         inn.draft(stay.from(), stay.to(), stay.rooms());
         collect(model.price, random.nextInt(inn.client.format - 1), inn::pay);
+        maySplit();
         inn.client.format = 4;
         inn.act("cancel", "dry_run", "true");
         for (int i = 0; i < STEPS; i++) {
             step();
             check();
+            maySplit();
         }
         while (!debits.isEmpty()) {
             endDebit();
@@ -206,6 +212,7 @@ public final class StayRun {
         story.add("pays " + amount + " in way " + way);
         Object[] payer = way == 0 ? new Object[] {"account_id", "ann"} : new Object[] {"return_url", Inn.URL};
         String card = (String) members(request.apply(payer)).get("payment_id");
+        maySplit();
         if (way == 1) {
             inn.charge(card);
             cards.add(card);
@@ -267,5 +274,12 @@ public final class StayRun {
             assertEquals(model.debt() > 0 ? "PENDING" : "PAID", shown.get("status"));
         }
         TYPES.forEach(type -> assertEquals(model.taken(type), inn.taken(type, NIGHTS), "the nights"));
+    }
+
+    private void maySplit() {
+        if (splits.nextInt(6) == 0) {
+            story.add("split");
+            inn.client.node.split();
+        }
     }
 }

@@ -285,4 +285,9 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         }
         return (R) Handles.make(row.type(), values);
     }
+
+    /** The tenant that a row names; empty for a table whose rows name none. */
+    public Optional<ToIntFunction<R>> namedTenant() {
+        return Tenants.exist(row.type()) ? Optional.of(one -> Tenants.of(one).orElseThrow()) : Optional.empty();
+    }
 }

@@ -217,4 +217,15 @@ public final class Records<K, R> {
                 .mapToObj(i -> at((int) ((Math.floorMod(seed, count) + i) % count)))
                 .toList();
     }
+
+    /** Removes the committed rows in memory that meet a condition. */
+    public void removeIf(Predicate<R> condition) {
+        // The last row fills the place of a removed one.
+        for (int place = (int) count() - 1; place >= 0; place--) {
+            R row = at(place);
+            if (condition.test(row)) {
+                remove(table.keyOf(row));
+            }
+        }
+    }
 }

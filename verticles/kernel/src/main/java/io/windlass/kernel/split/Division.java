@@ -3,7 +3,6 @@ package io.windlass.kernel.split;
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.RecordTable;
-import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -62,6 +62,20 @@ public final class Division<S> {
         return kept(table, (state, row, fork) -> fork.owns(route.apply(row)));
     }
 
+    /** In those of {@code types} that have no rule yet and name a tenant, a row goes to its tenant's {@code home}. */
+    public Division<S> byTenant(List<RowType<?>> types, IntFunction<Route> home) {
+        for (RowType<?> type : types) {
+            if (type instanceof RecordTable<?, ?> table && !tables.contains(type.name())) {
+                byTenant(table, home);
+            }
+        }
+        return this;
+    }
+
+    private <R> void byTenant(RecordTable<?, R> table, IntFunction<Route> home) {
+        table.namedTenant().ifPresent(tenant -> routed(table, row -> home.apply(tenant.applyAsInt(row))));
+    }
+
     /** All rows go to the heir, as those of the lowest partition do. */
     public Division<S> inherited(RecordTable<?, ?>... types) {
         for (RecordTable<?, ?> table : types) {
@@ -78,16 +92,7 @@ public final class Division<S> {
 
     /** A child keeps the rows that {@code keeper} chooses. */
     public <K, R> Division<S> kept(RecordTable<K, R> table, Keeper<S, R> keeper) {
-        steps.add((state, source, fork) -> {
-            Records<K, R> rows = table.in(source);
-            // The last row fills the place of a removed one.
-            for (int place = (int) rows.count() - 1; place >= 0; place--) {
-                R row = rows.at(place);
-                if (!keeper.keeps(state, row, fork)) {
-                    rows.remove(table.keyOf(row));
-                }
-            }
-        });
+        steps.add((state, source, fork) -> table.in(source).removeIf(row -> !keeper.keeps(state, row, fork)));
         return copied(table);
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.kernel.split;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.Records;
@@ -44,6 +45,11 @@ public final class Forks {
         return Lineage.generation(stored) >= generation()
                 ? stored
                 : fork(generation()).partitionOf(tenant, id);
+    }
+
+    /** Whether a route to one partition leads here. Asked of rows that the partition or an ancestor has written. */
+    public boolean keeps(Route route) {
+        return generation() == 0 || fork(generation()).owns(route);
     }
 
     /** Records a split, before the features divide their rows. */

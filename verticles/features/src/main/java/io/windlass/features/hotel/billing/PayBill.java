@@ -98,7 +98,8 @@ public record PayBill(
                                         state.money(now.id()).format(bill.total()),
                                         online.attempt(),
                                         card.isDebiting() ? "" : state.page(online),
-                                        moment.position(now.money().paid()))
+                                        state.whereabouts.position(
+                                                moment, now.money().paid()))
                                 .opened(true)));
     }
 

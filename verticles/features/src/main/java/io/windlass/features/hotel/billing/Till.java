@@ -9,6 +9,7 @@ import io.windlass.features.hotel.state.Movement.State;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.Tender;
+import io.windlass.features.hotel.state.Whereabouts;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Labels;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
  */
 final class Till {
     private final Channels channels;
+    private final Whereabouts whereabouts;
     private final Moment moment;
     private final Reservation.Id id;
     private final Hotel hotel;
@@ -35,6 +37,7 @@ final class Till {
 
     Till(Hotels state, Bill bill, Moment moment) {
         this.channels = state.channels();
+        this.whereabouts = state.whereabouts;
         this.moment = moment;
         this.id = bill.id();
         this.hotel = state.hotels.find(id.hotelId()).orElseThrow();
@@ -92,7 +95,7 @@ final class Till {
                 .checkOut(
                         channels,
                         moment,
-                        payment.party().partition(),
+                        partition(payment),
                         name + ", " + dates(stay),
                         guest.email().orElse(""));
     }
@@ -106,19 +109,19 @@ final class Till {
 
     void eraseBuyer(Tender one) {
         if (one.payment().isByCard()) {
-            PaymentOrder.eraseBuyer(channels, moment, one.payment().party().partition(), card(one.payment()));
+            PaymentOrder.eraseBuyer(channels, moment, partition(one.payment()), card(one.payment()));
         }
     }
 
     /** Closes a checkout page. The money of a transfer, a debit or a quicker card arrives, and is then refunded. */
     void withdraw(Tender one) {
         if (one.isOpen() && one.payment().isByCard() && !one.isDebiting()) {
-            PaymentOrder.withdraw(channels, moment, one.payment().party().partition(), card(one.payment()));
+            PaymentOrder.withdraw(channels, moment, partition(one.payment()), card(one.payment()));
         }
     }
 
     void release(Tender one) {
-        PaymentOrder.release(channels, moment, one.payment().party().partition(), card(one.payment()));
+        PaymentOrder.release(channels, moment, partition(one.payment()), card(one.payment()));
     }
 
     /** Asks for a statement about each card. */
@@ -204,7 +207,7 @@ final class Till {
     private void settle(Tender one, long granted) {
         Movement payment = one.payment();
         new PaymentOrder.Settlement(back(payment), card(payment), granted, id.movement(next), one.payee())
-                .send(channels, moment, payment.party().partition());
+                .send(channels, moment, partition(payment));
     }
 
     private void transfer(Movement movement, TransferOrder.Party from, TransferOrder.Party to, String description) {
@@ -213,8 +216,8 @@ final class Till {
                         SettleReservation.subject(id, movement.payment()),
                         movement.progress().reference(),
                         id.tenant(),
-                        from,
-                        to,
+                        whereabouts.present(id.tenant(), from),
+                        whereabouts.present(id.tenant(), to),
                         movement.amount(),
                         hotel.money().currency())
                 .send(channels, moment, description, Labels.of("reservation_id", id.reservationId()));
@@ -230,5 +233,9 @@ final class Till {
 
     private PaymentOrder.Id card(Movement payment) {
         return new PaymentOrder.Id(id.tenant(), payment.progress().reference());
+    }
+
+    private int partition(Movement payment) {
+        return whereabouts.of(id.tenant(), payment.party());
     }
 }

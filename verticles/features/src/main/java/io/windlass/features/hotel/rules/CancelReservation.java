@@ -74,9 +74,12 @@ public record CancelReservation(Reservation.Id id, String reason, boolean isDryR
 
     /** Cancels unless the channel that carries the refund is full. */
     private Outcome<Hotels> cancelled(Hotels state, Reservation now, long refund) {
-        int place = state.hotels.find(id.hotelId()).orElseThrow().accountPartition();
+        TransferOrder.Party payer = now.isOnline()
+                ? now.account()
+                : state.hotels.find(id.hotelId()).orElseThrow().account();
+        int place = state.whereabouts.of(id.tenant(), payer);
         Optional<Unavailable> refusal = now.isOnline()
-                ? PaymentOrder.refusal(state.channels(), now.money().partition())
+                ? PaymentOrder.refusal(state.channels(), place)
                 : TransferOrder.refusal(state.channels(), place);
         return refusal.<Outcome<Hotels>>map(Outcome::answered)
                 .orElseGet(() -> Outcome.logged(

@@ -91,7 +91,7 @@ final class Cashier {
                         payment.amount(),
                         hotel.money(),
                         change.ticket())
-                .send(state.channels(), moment, payment.party().partition());
+                .send(state.channels(), moment, partition(payment.party()));
     }
 
     /** Takes the next state of a movement. */
@@ -175,11 +175,9 @@ final class Cashier {
         if (movements.isEmpty() && now.money().refund() < state.total(now)) {
             String payment = id.transaction(now.money().online().attempt());
             PaymentOrder.release(
-                    state.channels(), moment, now.money().partition(), new PaymentOrder.Id(id.tenant(), payment));
+                    state.channels(), moment, partition(now.account()), new PaymentOrder.Id(id.tenant(), payment));
         }
-        keptCards()
-                .forEach(one -> PaymentOrder.release(
-                        state.channels(), moment, one.party().partition(), card(one)));
+        keptCards().forEach(one -> PaymentOrder.release(state.channels(), moment, partition(one.party()), card(one)));
         isReleased = true;
         now = now.with(now.status(), now.money().opened(false));
     }
@@ -197,7 +195,7 @@ final class Cashier {
         pending.ifPresent(change -> {
             Movement payment = movements.get(change.payment());
             movements.set(payment.number(), payment.refused(HotelRejection.CHANGE_NOT_PAID.number()));
-            PaymentOrder.withdraw(state.channels(), moment, payment.party().partition(), card(payment));
+            PaymentOrder.withdraw(state.channels(), moment, partition(payment.party()), card(payment));
             dropPending();
         });
     }
@@ -256,7 +254,7 @@ final class Cashier {
             PaymentOrder.end(
                     state.channels(),
                     moment,
-                    to.partition(),
+                    partition(to),
                     back(refund),
                     card(movements.get(refund.payment())),
                     refund.progress().reference(),
@@ -307,8 +305,8 @@ final class Cashier {
                         SettleReservation.subject(id, movement.number()),
                         movement.progress().reference(),
                         id.tenant(),
-                        from,
-                        to,
+                        state.whereabouts.present(id.tenant(), from),
+                        state.whereabouts.present(id.tenant(), to),
                         movement.amount(),
                         hotel.money().currency())
                 .send(state.channels(), moment);
@@ -333,5 +331,9 @@ final class Cashier {
                 isReleased,
                 movements.stream().anyMatch(Movement::isStuck));
         state.folios.put(new Folio(id, before.taxes(), List.copyOf(movements), pending, Optional.empty(), schedule));
+    }
+
+    private int partition(TransferOrder.Party card) {
+        return state.whereabouts.ofPayments(id.tenant(), card.partition());
     }
 }

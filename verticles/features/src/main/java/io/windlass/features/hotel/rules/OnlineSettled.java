@@ -84,7 +84,7 @@ record OnlineSettled(SettleOnline cause, long total, Online online) implements H
                 now.id(),
                 state.money(now.id()).format(state.total(now)),
                 now.money().online(),
-                moment.position(now.money().paid()));
+                state.whereabouts.position(moment, now.money().paid()));
     }
 
     private static Answer page(Hotels state, Reservation.Id id, String total, Online online, String position) {

@@ -50,7 +50,7 @@ public sealed interface OwnerCommand extends HotelCommand {
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Hotel> before = state.hotels.find(id);
             if (before.isEmpty()) {
-                int number = (int) state.hotels.count() + 1;
+                int number = state.nextHotel();
                 return Outcome.logged(new OwnerEvent.HotelPut(this, number, true));
             }
             if (!before.get().money().equals(money)) {
@@ -118,7 +118,7 @@ public sealed interface OwnerCommand extends HotelCommand {
                 return Outcome.refused(HotelRejection.ROOM_TYPES_EXHAUSTED);
             }
             long price = ((Read.Good<Long>) units).value();
-            int number = (int) before.map(RoomType::number).orElse((int) state.roomTypes.count() + 1);
+            int number = before.map(RoomType::number).orElseGet(state::nextRoomType);
             RoomType after = new RoomType(id, number, hotel.get().number(), description, price);
             String shown = hotel.get().money().format(price);
             return before.equals(Optional.of(after))

@@ -29,7 +29,8 @@ public sealed interface OwnerEvent extends HotelEvent {
         @Override
         public BooleanSupplier awaited(Hotels committed, Moment moment) {
             Hotel hotel = committed.hotels.find(cause.id()).orElseThrow();
-            return AccountOrder.opened(committed.channels(), hotel.accountPartition());
+            return AccountOrder.opened(
+                    committed.channels(), committed.whereabouts.of(hotel.id().tenant(), hotel.account()));
         }
 
         @Override
@@ -42,7 +43,10 @@ public sealed interface OwnerEvent extends HotelEvent {
             int account = cause.accountPartition() == 0 ? moment.partition() : cause.accountPartition();
             Hotel hotel = new Hotel(cause.id(), number, cause.profile(), cause.money(), account, 0, List.of());
             state.hotels.put(hotel);
-            new AccountOrder(cause.id().tenant(), hotel.account(), cause.money().currency())
+            new AccountOrder(
+                            cause.id().tenant(),
+                            state.whereabouts.present(cause.id().tenant(), hotel.account()),
+                            cause.money().currency())
                     .send(state.channels(), moment);
         }
 

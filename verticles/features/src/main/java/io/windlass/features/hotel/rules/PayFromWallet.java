@@ -30,7 +30,9 @@ public record PayFromWallet(PayReservation pay) implements HotelCommand, Lasting
         if (pay.accountId().equals(pay.id().hotelId().account())) {
             return Outcome.answered(HotelDocuments.ownAccount());
         }
-        return PaymentOrder.refusal(state.channels(), now.get().money().partition())
+        return PaymentOrder.refusal(
+                        state.channels(),
+                        state.whereabouts.of(pay.id().tenant(), now.get().account()))
                 .<Outcome<Hotels>>map(Outcome::answered)
                 .orElseGet(() -> Outcome.logged(new StayEvent.CardWithdrawn(this, state.total(now.get()))));
     }

@@ -32,8 +32,8 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
                             SettleReservation.subject(cause.id()),
                             after.transactionId(),
                             cause.id().tenant(),
-                            hotel.account(),
-                            after.account(),
+                            state.whereabouts.present(cause.id().tenant(), hotel.account()),
+                            state.whereabouts.present(cause.id().tenant(), after.account()),
                             refund,
                             hotel.money().currency())
                     .send(state.channels(), moment);
@@ -48,7 +48,8 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
             PaymentOrder.end(
                     state.channels(),
                     moment,
-                    before.money().partition(),
+                    state.whereabouts.ofPayments(
+                            cause.id().tenant(), before.money().partition()),
                     SettleOnline.back(cause.id()),
                     new PaymentOrder.Id(cause.id().tenant(), cause.id().transaction(attempt)),
                     after.transactionId(),

@@ -35,8 +35,8 @@ record ReservationPaying(PayReservation cause, long total, int attempt) implemen
                         SettleReservation.subject(cause.id()),
                         cause.id().transaction(attempt),
                         cause.id().tenant(),
-                        paying.account(),
-                        hotel.account(),
+                        state.whereabouts.present(cause.id().tenant(), paying.account()),
+                        state.whereabouts.present(cause.id().tenant(), hotel.account()),
                         total,
                         hotel.money().currency())
                 .send(state.channels(), moment);

@@ -28,7 +28,7 @@ record ReservationPayingOnline(PayOnline cause, long total, int attempt) impleme
             state.put(draft.with(Status.PAID, draft.money().paidAt(moment.sequence())), moment);
             return;
         }
-        int place = cause.place(moment);
+        int place = state.whereabouts.ofPayments(cause.id().tenant(), cause.place(moment));
         state.put(draft.with(Status.PENDING, draft.money().paying(page(), place, moment.sequence())), moment);
         Hotel hotel = state.hotels.find(cause.id().hotelId()).orElseThrow();
         Stay.Guest guest = draft.stay().guest();

@@ -58,7 +58,7 @@ public sealed interface StayEvent extends HotelEvent {
             PaymentOrder.withdraw(
                     state.channels(),
                     moment,
-                    now.money().partition(),
+                    state.whereabouts.ofPayments(pay.id().tenant(), now.money().partition()),
                     new PaymentOrder.Id(pay.id().tenant(), pay.id().transaction(attempt)));
         }
 

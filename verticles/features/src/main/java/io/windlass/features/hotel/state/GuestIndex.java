@@ -27,6 +27,7 @@ public final class GuestIndex implements RecordFollower<Reservation> {
 
     private final Records<Reservation.Id, Reservation> reservations;
     private final Function<Reservation, String> guestOf;
+    private final Whereabouts whereabouts;
     private final ArchivedIndex<Reservation> archived;
     private final TreeSet<Slot> slots = new TreeSet<>(
             Comparator.comparingLong(Slot::group).thenComparingLong(Slot::order).thenComparingInt(Slot::row));
@@ -39,9 +40,11 @@ public final class GuestIndex implements RecordFollower<Reservation> {
     GuestIndex(
             Records<Reservation.Id, Reservation> reservations,
             RecordArchive archive,
+            Whereabouts whereabouts,
             Function<Reservation, String> guestOf) {
         this.reservations = reservations;
         this.guestOf = guestOf;
+        this.whereabouts = whereabouts;
         this.archived = archive.index(reservations, this::group, Reservation::heldUntilNanos);
         reservations.follow(this);
     }
@@ -82,13 +85,19 @@ public final class GuestIndex implements RecordFollower<Reservation> {
             last = slot.order;
         }
         found.addAll(archived.rows(new ArchivedIndex.Span(group, fromNanos, toNanos, true), limit));
-        found.removeIf(one -> one.id().tenant() != tenant || !guestOf.apply(one).equals(guest));
+        found.removeIf(one ->
+                one.id().tenant() != tenant || !guestOf.apply(one).equals(guest) || !whereabouts.isHere(one.id()));
         return found;
     }
 
+    /**
+     * An archived reservation that a split has taken away may have another guest by now. It stays among those of its
+     * tenant, whose search it may end: its own partition lists it.
+     */
     private long group(Reservation one) {
         String guest = guestOf.apply(one);
-        return guest.isEmpty() || one.status() == Reservation.Status.EXPIRED
+        boolean isStale = !guest.equals(ANYONE) && !whereabouts.isHere(one.id());
+        return guest.isEmpty() || isStale || one.status() == Reservation.Status.EXPIRED
                 ? ArchivedIndex.NONE
                 : group(one.id().tenant(), guest);
     }

@@ -240,14 +240,14 @@ public final class HotelDocuments {
                     total,
                     now.money().online().attempt(),
                     "",
-                    moment.position(now.money().paid()));
+                    state.whereabouts.position(moment, now.money().paid()));
         }
         return payment(
                 now.id(),
                 Status.PAID,
                 total,
                 now.money().attempts(),
-                moment.position(now.money().paid()));
+                state.whereabouts.position(moment, now.money().paid()));
     }
 
     public static Payment payment(Reservation.Id id, Status status, String total, int attempt, String position) {

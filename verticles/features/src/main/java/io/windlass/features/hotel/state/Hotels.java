@@ -30,15 +30,16 @@ public final class Hotels implements ChannelState, ArchiveState {
     public static final ChannelTables CHANNELS = new ChannelTables("hotel", SYSTEM, 2);
     public static final ArchiveTables ARCHIVE = new ArchiveTables("hotel", SYSTEM);
 
-    private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
-    private static final RowType<DecidedId> CHANGES = DecidedId.rows("reservation-change-ids");
+    static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
+    static final RowType<DecidedId> CHANGES = DecidedId.rows("reservation-change-ids");
 
     public static final List<RowType<?>> TABLES = Stream.<List<? extends RowType<?>>>of(
                     List.of(Hotel.ROWS, RoomType.ROWS, Night.ROWS, Reservation.ROWS, Tidings.ROWS, KEYS),
                     CHANNELS.all(),
                     ARCHIVE.all(),
                     Nights.TABLES,
-                    List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES, Bill.ROWS, UnpaidRooms.ROWS))
+                    List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES, Bill.ROWS, UnpaidRooms.ROWS),
+                    List.of(HotelDivision.Departed.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -74,6 +75,8 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final GuestIndex byAccount;
     public final GuestIndex byTenant;
     public final Agenda agenda;
+    public final Whereabouts whereabouts;
+    final Records<Integer, HotelDivision.Departed> departed;
 
     private final RecordArchive archive;
     private final Channels channels;
@@ -84,6 +87,8 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.archive = ARCHIVE.in(tables);
         TableSource source = archive.tables();
         this.settings = settings;
+        this.whereabouts = new Whereabouts(tables);
+        this.departed = HotelDivision.Departed.ROWS.in(source);
         this.hotels = Hotel.ROWS.in(source);
         this.names = new HotelNames(hotels);
         this.roomTypes = RoomType.ROWS.in(source);
@@ -106,14 +111,15 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.agenda = new Agenda(reservations, folios, bills);
 
         // The order is a disk format.
-        this.byEmail =
-                new GuestIndex(reservations, archive, one -> one.stay().guest().address());
-        this.byAccount =
-                new GuestIndex(reservations, archive, one -> one.money().accountId());
-        this.byTenant = new GuestIndex(reservations, archive, one -> GuestIndex.ANYONE);
+        this.byEmail = new GuestIndex(
+                reservations, archive, whereabouts, one -> one.stay().guest().address());
+        this.byAccount = new GuestIndex(
+                reservations, archive, whereabouts, one -> one.money().accountId());
+        this.byTenant = new GuestIndex(reservations, archive, whereabouts, one -> GuestIndex.ANYONE);
         this.byUser = new GuestIndex(
                 reservations,
                 archive,
+                whereabouts,
                 one -> bills.find(one.id()).map(Bill::user).orElse(""));
         archive.add(reservations, kept, this::isFinished)
                 .with(aftermaths)
@@ -138,6 +144,20 @@ public final class Hotels implements ChannelState, ArchiveState {
                 hotel,
                 type,
                 nights.between(type.number(), date, date.plusDays(1)).get(0));
+    }
+
+    /** The number of the next new hotel. */
+    public int nextHotel() {
+        return (int) hotels.count() + departed().hotels() + 1;
+    }
+
+    /** The number of the next new room type. */
+    public int nextRoomType() {
+        return (int) roomTypes.count() + departed().roomTypes() + 1;
+    }
+
+    HotelDivision.Departed departed() {
+        return departed.find(0).orElse(HotelDivision.Departed.NONE);
     }
 
     /** A hotel that is not deleted. */

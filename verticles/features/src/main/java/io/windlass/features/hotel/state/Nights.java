@@ -7,6 +7,7 @@ import io.windlass.kernel.table.TableSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -105,6 +106,12 @@ public final class Nights {
         return IntStream.range(0, Math.min(count, PACKED_AT_ONCE))
                 .mapToObj(back -> single.at(count - 1 - back).id())
                 .toList();
+    }
+
+    /** Removes the nights in memory of some room types, in a split. */
+    void drop(Set<Integer> roomTypes) {
+        single.removeIf(night -> roomTypes.contains(night.id().roomType()));
+        blocks.removeIf(block -> roomTypes.contains(block.id().roomType()));
     }
 
     /** Writes each block once for a run of its nights. */

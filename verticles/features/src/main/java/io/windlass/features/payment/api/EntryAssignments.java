@@ -44,7 +44,7 @@ final class EntryAssignments {
     private record IsBookedByOther(ProviderEntry.Id id) implements RowLookup<Payments, Boolean> {
         @Override
         public Boolean read(Payments committed, Moment now) {
-            return committed.entries.isBookedByOther(id);
+            return committed.entries.isBookedByNeighbour(id);
         }
     }
 }

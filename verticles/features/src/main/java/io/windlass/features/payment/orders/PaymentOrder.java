@@ -69,7 +69,7 @@ public record PaymentOrder(
         Optional<Payment> orderedBy(Arrival arrival, Payments state) {
             return state.orderers
                     .find(payment())
-                    .filter(one -> one.from() == arrival.from())
+                    .filter(one -> one.present(state).from() == arrival.from())
                     .flatMap(one -> state.payments.find(one.id()));
         }
     }

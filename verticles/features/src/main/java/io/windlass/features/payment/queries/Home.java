@@ -13,7 +13,7 @@ public final class Home {
     private Home() {}
 
     public static Route route(int tenant) {
-        return Route.of(tenant, Ledger.PREFIX);
+        return Ledger.home(tenant);
     }
 
     public static Read<Verb.Intent<Payments>> submit(int tenant, Command<Payments> command) {

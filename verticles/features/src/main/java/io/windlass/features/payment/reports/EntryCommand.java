@@ -153,7 +153,7 @@ public sealed interface EntryCommand extends PaymentCommand {
             if (otherTenant) {
                 return Optional.of(PaymentRejection.ENTRY_OF_THIS_TENANT).filter(any -> !entry.isOfHolder());
             }
-            if (state.entries.isBookedByOther(id)) {
+            if (state.entries.isBookedByNeighbour(id)) {
                 return Optional.of(PaymentRejection.ENTRY_OF_OTHER_TENANT);
             }
             if (accept) {

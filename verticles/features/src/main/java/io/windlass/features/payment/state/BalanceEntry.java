@@ -4,6 +4,7 @@ import io.windlass.features.payment.provider.StripeFeed;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.StoredCode;
 import java.util.List;
 
@@ -71,9 +72,15 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
      * the tenant. The row of a payment intent is final once it is known to be another tenant's.
      *
      * @param isFinal false while it may still turn out to belong to a payment
+     * @param booker the tenant that has booked an entry of {@link StripeFeed.Id#ANY}
      */
-    public record Booked(Id id, boolean isFinal) {
+    public record Booked(Id id, boolean isFinal, @Since(4) int booker) {
         static final RecordTable<Id, Booked> ROWS = RecordTable.of("payment-balance-entries", Id.class, Booked.class);
+
+        /** A row of one tenant's feed. */
+        public Booked(Id id, boolean isFinal) {
+            this(id, isFinal, 0);
+        }
     }
 
     /** Names an entry or its source. */

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
@@ -225,7 +226,9 @@ public final class Ledger {
                 PREFIX + posting.id() + "-" + posting.retry().attempts(),
                 posting.tenant(),
                 party(posting.from(), moment),
-                posting.recipient().map(PendingTransfer.Recipient::account).orElse(party(posting.to(), moment)),
+                posting.recipient()
+                        .map(one -> present(posting.tenant(), one.account()))
+                        .orElse(party(posting.to(), moment)),
                 posting.amount(),
                 posting.money().currency());
         order.send(channels, moment, purpose.line(), purpose.labels());
@@ -253,6 +256,16 @@ public final class Ledger {
             PendingTransfer refused = postings.find(id).orElseThrow();
             postings.put(refused.with(refused.retry().again(moment.timeNanos(), PLAN)));
         }
+    }
+
+    /** The route to the partition of a tenant's payments and their accounts. */
+    public static Route home(int tenant) {
+        return Route.of(tenant, PREFIX);
+    }
+
+    private TransferOrder.Party present(int tenant, TransferOrder.Party stored) {
+        String id = stored.accountId();
+        return new TransferOrder.Party(id, state.forks.follow(stored.partition(), tenant, id));
     }
 
     private static TransferOrder.Party party(String account, Moment moment) {

@@ -4,6 +4,7 @@ import io.windlass.features.payment.state.PaymentOutcome.Mode;
 import io.windlass.features.payment.state.PaymentOutcome.News;
 import io.windlass.features.payment.state.PaymentOutcome.Phase;
 import io.windlass.features.payment.state.PaymentOutcome.Standing;
+import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
@@ -32,9 +33,9 @@ public record Orderer(
         PaymentOutcome outcome =
                 new PaymentOutcome(refundId.isEmpty() ? subject : subject + "\n" + refundId, news, 0, amount);
         if (takesStatements) {
-            outcome.send(state.channels(), moment, this, standing(state));
+            outcome.send(state.channels(), moment, present(state), standing(state));
         } else {
-            outcome.send(state.channels(), moment, from, answer + offset);
+            outcome.send(state.channels(), moment, present(state).from, answer + offset);
         }
     }
 
@@ -62,5 +63,16 @@ public record Orderer(
         return mode == Mode.VOID
                 ? new Standing(phase, mode, returned, 0, payment.amount() - returned)
                 : new Standing(phase, mode, returned, books.owed(0), claims.lost() + Math.max(0, claims.corrected()));
+    }
+
+    /** The orderer at its address after all splits. The id of its payment routes to it. */
+    public Orderer present(Payments state) {
+        int stored = ChannelAddress.partition(from);
+        int partition = state.forks.follow(stored, id.tenant(), id.paymentId());
+        if (partition == stored) {
+            return this;
+        }
+        int address = ChannelAddress.of(partition, ChannelAddress.system(from));
+        return new Orderer(id, address, answer, subject, takesStatements, email);
     }
 }

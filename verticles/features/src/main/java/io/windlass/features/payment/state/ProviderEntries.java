@@ -82,7 +82,9 @@ public final class ProviderEntries {
         if (entry.isOfHolder()
                 && entry.isBooked() != before.filter(ProviderEntry::isBooked).isPresent()) {
             state.stripe.entries.put(new BalanceEntry.Booked(
-                    new BalanceEntry.Id(StripeFeed.Id.ANY, entry.id().entryId()), entry.isBooked()));
+                    new BalanceEntry.Id(StripeFeed.Id.ANY, entry.id().entryId()),
+                    entry.isBooked(),
+                    entry.id().tenant()));
         }
     }
 
@@ -90,6 +92,16 @@ public final class ProviderEntries {
     public boolean isBookedByOther(ProviderEntry.Id id) {
         return state.stripe.isBooked(StripeFeed.Id.ANY, id.entryId())
                 && all.find(id).filter(ProviderEntry::isBooked).isEmpty();
+    }
+
+    /** As {@link #isBookedByOther}, unless a split has taken that tenant away: its partition knows if it still is. */
+    public boolean isBookedByNeighbour(ProviderEntry.Id id) {
+        return isBookedByOther(id)
+                && state.stripe
+                        .entries
+                        .find(new BalanceEntry.Id(StripeFeed.Id.ANY, id.entryId()))
+                        .filter(one -> state.forks.keeps(Ledger.home(one.booker())))
+                        .isPresent();
     }
 
     /** Whether the feed reads a tenant's own account, and has met no other tenant there. */
