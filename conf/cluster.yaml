@@ -34,7 +34,7 @@ data:
 
 groups:
   money:
-    partitions: 1   # fixed at the first start, and the same on all nodes: an existing cluster keeps its number,
+    partitions: 1   # at the first start, and the same on all nodes: an existing cluster keeps its number,
                     # and its new nodes need it here. One is fastest; see Partitions in the manual
   queue:
     partitions: 3   # each node leads a third of the topics; the same on all nodes

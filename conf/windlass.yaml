@@ -191,13 +191,13 @@ disk:
 
 groups:
   money:
-    partitions: 1   # partitions for wallet, payments and hotels; fixed at the first start
+    partitions: 1   # partitions for wallet, payments and hotels at the first start; a split doubles them
     pinning: auto   # on: the event loop of each of them is bound to one processor; off; auto: on with two
                     # processors for each of them and two more
     writes: direct  # how its logs are written, all equally durable. direct: past the page cache; buffered:
                     # through it; mapped: through a memory mapping
   live:
-    partitions: 1   # partitions for leaderboards, each in one partition; fixed when the first one is created
+    partitions: 1   # partitions for leaderboards, each in one partition, at the first write; a split doubles them
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
                     # that an earlier version created
     writes: direct  # direct, buffered or mapped, as groups.money.writes

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
  * reading of its log run on threads that it shares with other replicas.
  */
 public final class PartitionVerticle extends VerticleBase {
+    private static final long DRAIN_MILLIS = 50;
+
     private final NodeResources machine;
     private final PartitionSettings settings;
     private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
@@ -98,7 +100,7 @@ public final class PartitionVerticle extends VerticleBase {
         Loop loop = new ContextLoop(context);
         Limits limits = settings.limits();
         watches = new Watches(loop);
-        gate = new ReadGate(onDone -> consensus().confirm(onDone), loop, limits.lookups(), limits.waitNanos());
+        gate = new ReadGate(this::barrier, loop, limits.lookups(), limits.waitNanos());
         mailbox = new Mailbox<>(
                 loop,
                 limits.mailboxBytes(),
@@ -171,8 +173,9 @@ public final class PartitionVerticle extends VerticleBase {
     public void retire(Future<Void> ended) {
         hasEnded = true;
         context.runOnContext(nothing -> gate.committed(Long.MAX_VALUE));
-        // The children need its memory.
-        ended.onSuccess(done -> context.runOnContext(nothing -> run = Optional.empty()));
+        // The children need its memory, once its mailbox is empty.
+        ended.onSuccess(done ->
+                context.runOnContext(nothing -> vertx.setTimer(DRAIN_MILLIS, timer -> run = Optional.empty())));
     }
 
     /** See {@link Partition#isDivided}. Called on the partition's loop. */
@@ -243,6 +246,15 @@ public final class PartitionVerticle extends VerticleBase {
         wakeups.stop();
         due.stop();
         return run.map(PartitionRun::end).orElse(Future.succeededFuture());
+    }
+
+    /** The reads of a partition that has ended pass at once, and find no rows. */
+    private void barrier(Consumer<Boolean> onDone) {
+        if (hasEnded) {
+            onDone.accept(true);
+        } else {
+            consensus().confirm(onDone);
+        }
     }
 
     private Consensus consensus() {

@@ -34,7 +34,7 @@ final class LocalTask implements PartitionTask {
         errand.attempt(() -> {
             if (!partition.send(errand)) {
                 FullCount.add();
-                errand.end(NodeReplies.FULL);
+                errand.end(partition.hasEnded() ? Unavailable.SPLITTING : NodeReplies.FULL);
             }
         });
     }
