@@ -13,6 +13,7 @@ import io.windlass.features.wallet.tcc.TryEvent;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.DescribedEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordTable;
@@ -52,7 +53,7 @@ record DeferredTry(
 
     /** Defers the refusal of a new try if it can wait; other outcomes stay as they are. */
     static Outcome<Wallets> instead(Outcome<Wallets> outcome, Wallets state, Moment moment) {
-        long untilNanos = moment.timeNanos() + WAIT_NANOS + STAGGER_NANOS * moment.partition();
+        long untilNanos = moment.timeNanos() + WAIT_NANOS + STAGGER_NANOS * (Lineage.index(moment.partition()) + 1);
         return of(outcome, state, untilNanos)
                 .filter(row -> rows(state).count() < ROWS_MAX && row.waits(state, 0))
                 .map(row -> Outcome.preferring(
@@ -114,6 +115,11 @@ record DeferredTry(
     @Message(value = 0x0137, format = 4)
     record ResumeTry(Id id, long onHold) implements WalletCommand, FreesSpace {
         static final long FINAL = Long.MAX_VALUE;
+
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
 
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {

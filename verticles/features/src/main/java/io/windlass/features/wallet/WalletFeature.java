@@ -65,6 +65,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -154,6 +155,11 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     @Override
     public List<RowType<?>> tables() {
         return WalletState.ALL_TABLES;
+    }
+
+    @Override
+    public Division<Wallets> division() {
+        return WalletDivision.RULES;
     }
 
     @Override

@@ -146,6 +146,10 @@ public sealed interface StripingCommand extends WalletCommand {
     /** Takes or releases a {@link StripeLock}. */
     @Message(value = 0x0136, format = 4)
     record LockStripe(Id128 name, long owner, boolean isLocked) implements StripingCommand, FreesSpace {
+        @Override
+        public boolean isContinuation() {
+            return !isLocked;
+        }
 
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {

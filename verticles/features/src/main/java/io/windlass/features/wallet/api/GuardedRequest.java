@@ -20,6 +20,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,9 +81,17 @@ record GuardedRequest(
         return Plan.ask(Route.at(rival.partition()), new ReadRival(rival, id, command).into(claims::add))
                 .transform(answer -> claims.isEmpty()
                         ? Plan.done(answer)
-                        : Plan.ask(
-                                Route.at(claims.get(0).partition() - first),
-                                new ReadOutcome(claims.get(0), command, answer).asQuestion()));
+                        : outcome(claims.get(0), claims.get(0).deciders(first).iterator(), answer));
+    }
+
+    /** The answer of the first of {@code deciders} that has the outcome. */
+    private Step<Wallets, Answer> outcome(IdClaim claim, Iterator<Integer> deciders, Answer otherwise) {
+        Route route = Route.at(deciders.next());
+        Step<Wallets, Answer> read = Plan.ask(route, new ReadOutcome(claim, intent.command(), otherwise).asQuestion());
+        return !deciders.hasNext()
+                ? read
+                : Plan.read(route, new RemotePayers.FindUse(claim.owner(), claim.id()))
+                        .then(sequence -> sequence == 0 ? outcome(claim, deciders, otherwise) : read);
     }
 
     private record ReadRival(IdGuard.Rival rival, CommandId id, Command<Wallets> command)

@@ -67,7 +67,7 @@ final class RemotePayers {
                 .then(sequence -> sequence == 0 ? Plan.retry(this::await, Unavailable.IN_FLIGHT) : Plan.done(Plan.OK));
     }
 
-    private record FindUse(Id128 payer, Id128 id) implements RowLookup<Wallets, Long> {
+    record FindUse(Id128 payer, Id128 id) implements RowLookup<Wallets, Long> {
         @Override
         public Long read(Wallets state, Moment now) {
             return state.lookUp(payer, id);

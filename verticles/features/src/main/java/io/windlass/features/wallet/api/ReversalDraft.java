@@ -91,7 +91,7 @@ final class ReversalDraft {
             return Optional.of(new Paid(
                     transfer,
                     state.currency(transfer.currency()),
-                    moment.partition(),
+                    state.heritage().partition(moment),
                     state.stripes().find(transfer.from().name()),
                     state.stripes().find(transfer.to().name())));
         }

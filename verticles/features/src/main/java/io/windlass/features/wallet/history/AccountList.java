@@ -8,8 +8,11 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -25,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Lists accounts in the order in which they were opened, one partition after the other. That order
- * never changes, so neither does the meaning of a cursor.
+ * Lists accounts in the order in which they were opened, one partition after the other. Only a split changes that
+ * order, so a cursor has the generation of its partitions.
  */
 public final class AccountList implements Plan<Wallets> {
     /** The maximum number of accounts scanned per step, to avoid stalling the partition. */
@@ -39,6 +42,8 @@ public final class AccountList implements Plan<Wallets> {
     private static final int INDEXED_MAX = 1 << 16;
 
     private static final int NUMBER_BITS = 40;
+    private static final int GENERATION_SHIFT = 50;
+    private static final long PLACE = (1L << GENERATION_SHIFT) - 1;
 
     private final int tenant;
     private final String prefix;
@@ -67,7 +72,7 @@ public final class AccountList implements Plan<Wallets> {
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        return read((int) (cursor >>> NUMBER_BITS), cursor & (1L << NUMBER_BITS) - 1, partitions)
+        return read((int) ((cursor & PLACE) >>> NUMBER_BITS), cursor & (1L << NUMBER_BITS) - 1, partitions)
                 .then(next -> StripedAccount.readAll(List.copyOf(striped.values()), partitions)
                         .map(sums -> page(sums.iterator(), next)));
     }
@@ -79,15 +84,21 @@ public final class AccountList implements Plan<Wallets> {
         }
         return Plan.read(Route.at(partition), new Look(tenant, prefix, Math.max(1, number), limit - found.size()))
                 .then(part -> {
+                    if (cursor != 1 && (cursor ^ part.next) >>> GENERATION_SHIFT != 0) {
+                        return Plan.refuse(new Malformed(
+                                FieldType.INVALID_FIELD,
+                                "cursor",
+                                "the partitions were split since this cursor was made: begin the list again"));
+                    }
                     part.striped.forEach((index, name) -> striped.put(found.size() + index, name));
                     found.addAll(part.accounts);
-                    if (part.next == 0) {
+                    if ((part.next & PLACE) == 0) {
                         return read(partition + 1, 1, partitions);
                     }
                     steps++;
                     return part.isFull || steps == STEPS_MAX
                             ? Plan.done(Optional.of(Long.toString((long) partition << NUMBER_BITS | part.next)))
-                            : read(partition, part.next, partitions);
+                            : read(partition, part.next & PLACE, partitions);
                 });
     }
 
@@ -95,7 +106,7 @@ public final class AccountList implements Plan<Wallets> {
      * The accounts of one step.
      *
      * @param striped the names of the striped ones by their index
-     * @param next the number of the next account; 0 at the end of the partition
+     * @param next the generation, and the number of the next account, which is 0 at the end of the partition
      * @param isFull whether that account is wanted, and has no room on the page
      */
     private record Part(List<Document> accounts, Map<Integer, Id128> striped, long next, boolean isFull) {}
@@ -105,6 +116,7 @@ public final class AccountList implements Plan<Wallets> {
         public Part read(Wallets state, Moment now) {
             List<Document> accounts = new ArrayList<>();
             Map<Integer, Id128> striped = new TreeMap<>();
+            long generation = (long) Lineage.generation(now.partition()) << GENERATION_SHIFT;
             long[] numbers = candidates(state).limit(LOOKED_AT + 1).toArray();
             for (int i = 0; i < Math.min(LOOKED_AT, numbers.length); i++) {
                 long number = numbers[i];
@@ -112,7 +124,7 @@ public final class AccountList implements Plan<Wallets> {
                 Id128 name = account.profile().name();
                 if (isWanted(account, state) && !state.stripes().isAway(name, now)) {
                     if (accounts.size() == room) {
-                        return new Part(accounts, striped, number, true);
+                        return new Part(accounts, striped, generation | number, true);
                     }
                     if (state.stripes().has(name)) {
                         striped.put(accounts.size(), name);
@@ -120,7 +132,8 @@ public final class AccountList implements Plan<Wallets> {
                     accounts.add(WalletDocuments.account(state, account, now));
                 }
             }
-            return new Part(accounts, striped, numbers.length > LOOKED_AT ? numbers[LOOKED_AT] : 0, false);
+            return new Part(
+                    accounts, striped, generation | (numbers.length > LOOKED_AT ? numbers[LOOKED_AT] : 0), false);
         }
 
         /** The numbers from {@code first} on that may have the prefix, in their order. */
@@ -136,6 +149,7 @@ public final class AccountList implements Plan<Wallets> {
 
         private boolean isWanted(WalletAccount account, Wallets state) {
             return account.profile().tenant() == tenant
+                    && !state.heritage().hasLeft(account.profile().handle())
                     && state.idOf(account.profile()).startsWith(prefix);
         }
     }

@@ -1,10 +1,15 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.features.wallet.accounts.AccountEvent;
+import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +18,10 @@ import java.util.function.Predicate;
 /** Walks backwards through an account's events along the links described in {@link Skips}. */
 final class AccountTrail {
     private static final int LEVEL_BITS = 6;
+    private static final String FORK = "Divided";
 
     private final LoggedEvents<Wallets> log;
-    private final long handle;
+    private final AccountProfile account;
     private final List<Link> newest;
 
     /** A reference to an event in the log; sequence 0 means none. */
@@ -32,12 +38,17 @@ final class AccountTrail {
         long sequence() {
             return logged.moment().sequence();
         }
+
+        /** Whether it is the split with which an empty stripe has begun. No reader is shown that. */
+        boolean isFork() {
+            return logged.name().equals(FORK);
+        }
     }
 
     /** Creates a trail. {@code log} must be at least as recent as {@code account}. */
     AccountTrail(LoggedEvents<Wallets> log, WalletAccount account) {
         this.log = log;
-        this.handle = account.profile().handle();
+        this.account = account.profile();
         long version = account.standing().version();
         Skips skips = account.skips();
         this.newest = List.of(
@@ -48,7 +59,7 @@ final class AccountTrail {
     }
 
     long handle() {
-        return handle;
+        return account.handle();
     }
 
     /** The account's newest event up to a sequence; empty if it was not open yet. */
@@ -109,9 +120,19 @@ final class AccountTrail {
     }
 
     private Stop read(Link link) {
-        LoggedEvents.Logged<Wallets> logged = log.at(link.sequence).orElseThrow(AccountTrail::astray);
-        AccountStep step = AccountStep.of(logged.event(), handle).orElseThrow(AccountTrail::astray);
+        LoggedEvents.Logged<Wallets> logged = log.at(link.sequence).orElseGet(() -> fork(link));
+        AccountStep step = AccountStep.of(logged.event(), handle()).orElseThrow(AccountTrail::astray);
         return new Stop(link.version, logged, step);
+    }
+
+    /** The first event of a child, as the opening of a stripe. */
+    private LoggedEvents.Logged<Wallets> fork(Link link) {
+        if (link.version != 1 || !log.ancestry().ends().contains(link.sequence - 1)) {
+            throw astray();
+        }
+        Event<Wallets> opened = new AccountEvent.AccountOpened(
+                handle(), new OpenAccount(account.tenant(), "", account.currency(), account.kind(), 0, Metadata.NONE));
+        return new LoggedEvents.Logged<>(FORK, opened, opened, log.moment(link.sequence));
     }
 
     private static Invariant astray() {

@@ -50,7 +50,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         if (account.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
         }
-        return then.flatMap(moment -> moment.refusal(accountId, now))
+        return then.flatMap(moment -> moment.refusal(accountId, state.heritage().ancestry(now), now))
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(() -> new Finding.Traced<>(log -> read(log, account.get())));
     }

@@ -79,7 +79,7 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                 return new Finding.Found<>(Answer.done());
             }
             return cut.get()
-                    .refusal(now)
+                    .refusal(state, now)
                     .<Finding<Wallets>>map(Finding.Found::new)
                     .orElseGet(() -> new Finding.Traced<>(
                             log -> readTransit(own, log, cut.get().sequence(log), here, transit)));

@@ -3,6 +3,8 @@ package io.windlass.features.wallet.history;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
+import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -75,7 +77,7 @@ final class IdMatches<T> {
     }
 
     Step<Wallets, List<Match<T>>> byClaim(IdClaim claim) {
-        return read(IntStream.of(claim.partition() - first), new ByClaim<>(sought, claim));
+        return read(claim.deciders(first), new ByClaim<>(sought, claim));
     }
 
     private Step<Wallets, List<Match<T>>> read(IntStream indexes, Lookup<Wallets, Part<T>> lookup) {
@@ -123,11 +125,20 @@ final class IdMatches<T> {
             return !isStriped && committed.stripes().has(payer);
         }
 
+        /** A transfer is shown where it would be decided now, and all else at the home of its payer. */
+        private static boolean isShownHere(Transfer first, boolean isSingle, Wallets state, Moment logged) {
+            String home = first.from().text();
+            String anchor = state.stripes().has(first.from().name())
+                    ? Stripes.anchor(first, state.stripes().has(first.to().name()))
+                    : home;
+            return state.heritage().answersFor(logged, first.tenant(), isSingle ? anchor : home, home, anchor);
+        }
+
         Optional<Match<T>> match(Event<Wallets> event, Wallets state, Moment moment) {
             if (event instanceof TransferEvent transfer && (!transfer.isGroup() || !readsLegs)) {
                 boolean isWanted = transfer.isGroup()
                         || to.map(transfer.transfer(state).to().text()::equals).orElse(true);
-                return isWanted
+                return isWanted && isShownHere(transfer.transfer(state), !transfer.isGroup(), state, moment)
                         ? Optional.of(new Match<>(
                                 transfer.hasMoved(),
                                 Optional.of(single.read(transfer, state, moment)),
@@ -140,6 +151,7 @@ final class IdMatches<T> {
             // The id of a hold leads to the group that has placed it, which has another id.
             return Transaction.of(event, state, moment)
                     .filter(found -> found.head().transfer().id().value().equals(id))
+                    .filter(found -> isShownHere(found.head().transfer(), false, state, moment))
                     .map(found -> new Match<>(found.hasMoved(), Optional.empty(), Optional.of(found)));
         }
     }
@@ -166,7 +178,9 @@ final class IdMatches<T> {
             }
             Id128 id = sought.id;
             long sequence = committed.sequenceOf(scope, id);
-            long capture = scope.equals(sought.payer) ? committed.sequenceOf(captures(), id) : 0;
+            long capture = scope.equals(sought.payer) && !committed.stripes().isAway(scope, now)
+                    ? committed.sequenceOf(captures(), id)
+                    : 0;
             boolean isAmbiguous = capture != 0 && committed.sequenceOf(ambiguous(), id) != 0;
             BiFunction<Optional<Match<T>>, Optional<IdClaim>, Finding<Wallets>> rest = (match, claim) -> capture == 0
                     ? Lookup.done(found, new Part<>(now.partition(), match, claim, Optional.empty(), false))

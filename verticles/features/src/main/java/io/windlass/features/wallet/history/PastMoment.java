@@ -6,6 +6,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
@@ -50,14 +52,14 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
     }
 
     /** Returns an error if this moment is in the future or belongs to another partition. */
-    Optional<Answer> refusal(String accountId, Moment now) {
+    Optional<Answer> refusal(String accountId, Ancestry log, Moment now) {
         if (partition == 0) {
             return point > Math.max(askedAtNanos, now.timeNanos())
                     ? unknown(AT_TIME, "at_time lies in the future")
                     : Optional.empty();
         }
         String position = partition + ":" + point;
-        if (partition != now.partition()) {
+        if (!Lineage.descends(now.partition(), partition)) {
             return unknown(
                     AT_POSITION,
                     position
@@ -66,6 +68,9 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
                             + " begin with "
                             + now.partition()
                             + ":, as in its statement");
+        }
+        if (!log.has(partition, point)) {
+            return unknown(AT_POSITION, "there is no event at " + position + ": that partition was split before");
         }
         return point > now.sequence()
                 ? unknown(AT_POSITION, "there is no event at " + position + " yet: the newest is " + now.position())

@@ -5,6 +5,8 @@ import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.Direction;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
@@ -42,7 +44,7 @@ final class PastTransit {
     /** Begins with the balances at {@code now}. */
     PastTransit(int tenant, Wallets state, Moment now) {
         this.tenant = tenant;
-        add(state, Transit::balance);
+        add(state, Lineage.GENERATIONS_MAX, Transit::balance);
         // Without an account with another partition, no event has booked anything there.
         this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
     }
@@ -76,7 +78,8 @@ final class PastTransit {
      */
     Consumer<Wallets> read(LoggedEvents<Wallets> log, long sequence) {
         if (nextEvent == 0) {
-            return state -> rewind(state, sequence);
+            Ancestry ancestry = log.ancestry();
+            return state -> rewind(state, ancestry, sequence);
         }
         List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
         long next = nextEvent;
@@ -94,21 +97,32 @@ final class PastTransit {
                 logged -> Movement.posted(logged.event(), state).forEach(moved -> undo(moved, state)));
     }
 
-    /** Goes back to the first checkpoint from {@code sequence} on. */
-    private void rewind(Wallets state, long sequence) {
+    /** Goes back to the first checkpoint from {@code sequence} on, or to the end of the partition that has logged it.
+     * Nothing is booked on the clearing accounts of an ancestor, and its heir answers for them.
+     */
+    private void rewind(Wallets state, Ancestry log, long sequence) {
+        int generation = Lineage.generation(log.partitionAt(sequence));
+        if (sequence <= log.publishedAfter()) {
+            sums.clear();
+            lastEvent = 0;
+        } else if (generation < log.ends().size() && lastEvent > 0) {
+            sums.clear();
+            add(state, generation, Transit::balance);
+            lastEvent = log.ends().get(generation);
+        }
         long end = state.checkpoints().blockEnd(sequence);
         if (end < lastEvent) {
             sums.clear();
-            add(state, row -> state.checkpoints().transit(row, end));
+            add(state, generation, row -> state.checkpoints().transit(row, end));
             lastEvent = end;
         }
         nextEvent = sequence + 1;
     }
 
-    private void add(Wallets state, Function<Transit, BigInteger> balance) {
+    private void add(Wallets state, int generation, Function<Transit, BigInteger> balance) {
         List<Transit> rows = new ArrayList<>();
         state.crossings().forEachTransit(rows::add);
-        rows.removeIf(row -> row.tenant() != tenant);
+        rows.removeIf(row -> row.tenant() != tenant || Lineage.generation(row.partition()) > generation);
         RowNotFetchedException.readEach(
                 rows, row -> sums.merge(state.currency(row.currency()), balance.apply(row), BigInteger::add));
     }

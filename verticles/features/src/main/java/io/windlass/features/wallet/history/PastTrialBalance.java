@@ -8,6 +8,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -47,7 +48,9 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
         List<Integer> partitions =
                 walks.stream().map(walk -> walk.accounts.partition()).toList();
         if (past().cut()
-                .filter(cut -> !partitions.equals(List.copyOf(cut.sequences().keySet())))
+                .filter(cut -> !cut.sequences().keySet().stream()
+                        .allMatch(named -> partitions.stream()
+                                .anyMatch(one -> Lineage.descends(one, named) || Lineage.descends(named, one))))
                 .isPresent()) {
             return Plan.refuse(new Malformed(
                     Malformed.UNKNOWN_POSITION, PastCut.CUT, "cut may name only the partitions " + partitions));
@@ -58,8 +61,9 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
                             index -> new Step(tenant, past, Optional.of(walks.get(index))))
                     .then(this::next);
         }
-        return Plan.done(
-                new TrialBalance(tenant).join(walks.stream().map(Walk::sums).toList()));
+        Map<Integer, TrialBalance.Part> parts = new LinkedHashMap<>();
+        walks.forEach(walk -> parts.merge(walk.accounts.partition(), walk.sums(), TrialBalance.Part::plus));
+        return Plan.done(new TrialBalance(tenant).join(List.copyOf(parts.values())));
     }
 
     /**
@@ -83,7 +87,7 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
     private record Step(int tenant, PastCut past, Optional<Walk> before) implements Lookup<Wallets, Walk> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Walk> found) {
-            Optional<Answer> refusal = past.refusal(now);
+            Optional<Answer> refusal = past.refusal(state, now);
             if (refusal.isPresent()) {
                 return new Finding.Found<>(refusal.get());
             }
@@ -97,6 +101,8 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
                     .limit(ACCOUNTS_MAX)
                     .mapToObj(state::numbered)
                     .filter(account -> account.profile().tenant() == tenant)
+                    .filter(account ->
+                            !state.heritage().hasLeft(account.profile().handle()))
                     .toList();
             return new Finding.Traced<>(log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
         }
@@ -110,9 +116,9 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
             PastTransit transit = new PastTransit(tenant, walk.transit);
             Consumer<Wallets> undo = transit.read(log, sequence);
             long next = walk.nextAccount + ACCOUNTS_MAX;
+            int writer = log.ancestry().partitionAt(sequence);
             return state -> {
-                var sums = new TrialBalance.Part(
-                        walk.accounts.partition(), sequence, new TreeMap<>(walk.accounts.lines()));
+                var sums = new TrialBalance.Part(writer, sequence, new TreeMap<>(walk.accounts.lines()));
                 balances.forEach((account, posted) ->
                         sums.addAccount(state.currency(account.currency()), account.kind(), posted));
                 undo.accept(state);

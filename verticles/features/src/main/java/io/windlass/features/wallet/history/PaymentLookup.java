@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -50,8 +51,11 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         if (refusal.isPresent()) {
             return new Finding.Found<>(refusal.get());
         }
-        Walk walk =
-                new Walk(now, reference.isPresent() ? 0 : state.checkpoints().since(), own);
+        Walk walk = new Walk(
+                now,
+                state.heritage().ancestry(now),
+                reference.isPresent() ? 0 : state.checkpoints().since(),
+                own);
         walk.addListed(state);
         return walk.tryAccounts(state, reference.isPresent() ? 0 : state.accountCount());
     }
@@ -68,8 +72,8 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         /** The sequence of each payment's event or claim, by its place. One beyond the limit begins the next page. */
         private final SortedMap<Long, Long> found = new TreeMap<>();
 
-        Walk(Moment now, long unindexed, Consumer<Part> own) {
-            this.after = place.after(now);
+        Walk(Moment now, Ancestry log, long unindexed, Consumer<Part> own) {
+            this.after = Math.max(place.after(now), log.publishedAfter());
             this.end = place.end(now);
             this.unindexed = Math.min(end, unindexed);
             this.own = own;

@@ -79,7 +79,10 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
                     all.keySet().stream()
                             .map(money -> all.get(money).shown(money))
                             .toList(),
-                    parts.stream().map(part -> part.moment.position()).collect(Collectors.joining(","))));
+                    parts.stream()
+                            .map(part -> part.moment.position())
+                            .distinct()
+                            .collect(Collectors.joining(","))));
         });
     }
 
@@ -90,7 +93,7 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
             return walk(state, prefix, new Part(now, new HashMap<>()), own);
         }
         return cut.get()
-                .refusal(now)
+                .refusal(state, now)
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(() -> new Finding.Traced<>(log -> {
                     Moment then = log.moment(cut.get().sequence(log));

@@ -132,7 +132,7 @@ public final class StandingHistory {
             if (steps > STEPS_MAX) {
                 index(log, at.sequence());
                 if (at.sequence() < next) {
-                    find(trail.handle(), at.sequence(), log, told);
+                    find(trail, at.sequence(), log, told);
                     break;
                 }
                 if (!isFull()) {
@@ -176,8 +176,13 @@ public final class StandingHistory {
      * Reads the account's indexed events backwards from {@code until} until {@code told} is
      * complete.
      */
-    private void find(long handle, long until, LoggedEvents<Wallets> log, Told told) {
-        for (int i = count - 1; i >= 0; i--) {
+    private void find(AccountTrail trail, long until, LoggedEvents<Wallets> log, Told told) {
+        long handle = trail.handle();
+        Optional<Stop> fork = log.ancestry().ends().isEmpty()
+                ? Optional.empty()
+                : Optional.of(trail.version(1)).filter(Stop::isFork);
+        long first = fork.map(Stop::sequence).orElse(0L);
+        for (int i = count - 1; i >= 0 && sequences[i] > first; i--) {
             if (handles[i] == handle
                     && sequences[i] <= until
                     && log.at(sequences[i])
@@ -187,6 +192,7 @@ public final class StandingHistory {
                 return;
             }
         }
-        throw new Invariant("an account has no first event");
+        told.isAll(fork.orElseThrow(() -> new Invariant("an account has no first event"))
+                .step());
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -90,10 +91,10 @@ record StripeEvents(
         if (place.next() == 0) {
             return place.descending() ? Long.MAX_VALUE : 0;
         }
-        long partition = place.next() >>> SEQUENCE_BITS;
-        int here = log.newest().partition();
-        if (partition != here) {
-            return log.until(here < partition ? place.until() : place.until() - 1);
+        int partition = (int) (place.next() >>> SEQUENCE_BITS);
+        if (!Lineage.descends(log.newest().partition(), partition)) {
+            long last = log.until(place.until());
+            return log.ancestry().partitionAt(last) < partition ? last : log.until(place.until() - 1);
         }
         long sequence = place.next() & ((1L << SEQUENCE_BITS) - 1);
         return place.descending() ? sequence - 1 : sequence;

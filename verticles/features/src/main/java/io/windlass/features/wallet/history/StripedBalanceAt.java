@@ -8,6 +8,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -54,7 +55,8 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
     private record SeekTime(PastMoment position) implements Lookup<Wallets, Long> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Long> found) {
-            if (position.partition() != now.partition() || position.point() > now.sequence()) {
+            if (!state.heritage().ancestry(now).has(position.partition(), position.point())
+                    || position.point() > now.sequence()) {
                 return Lookup.done();
             }
             return new Finding.Traced<>(log -> {
@@ -72,10 +74,14 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
             implements Lookup<Wallets, Told> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Told> told) {
-            Optional<PastMoment> own =
-                    then.filter(moment -> moment.partition() == now.partition()).or(() -> time);
+            Optional<PastMoment> own = then.filter(
+                            moment -> moment.partition() != 0 && Lineage.descends(now.partition(), moment.partition()))
+                    .or(() -> time);
             BalanceAt.Shown keep = (found, rows) -> {
-                told.accept(new Told(Optional.of(part(found, rows)), Optional.empty()));
+                told.accept(
+                        found.stop().isFork()
+                                ? new Told(Optional.empty(), Optional.of(BalanceAt.notOpenYet(found.account())))
+                                : new Told(Optional.of(part(found, rows)), Optional.empty()));
                 return out -> {};
             };
             return unlessMissing(new BalanceAt(tenant, accountId, own, keep).ask(state, now), told);
@@ -100,7 +106,9 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
                     sum,
                     row.whole(accountId, sum.currency(), state),
                     row.logged().moment(),
-                    found.earlier().map(stop -> stop.logged().moment()));
+                    found.earlier()
+                            .filter(stop -> !stop.isFork())
+                            .map(stop -> stop.logged().moment()));
         }
     }
 

@@ -70,8 +70,9 @@ public record Transaction(
     public record Part(Transfer transfer, int leg, Currency money, Reversal reversal) {
         static Part of(Transfer transfer, int leg, Wallets state) {
             Currency money = state.findCurrency(transfer.currency())
-                    .or(() -> state.find(transfer.from().name())
-                            .map(payer -> state.currency(payer.profile().currency())))
+                    .or(() -> Optional.of(state.handleOf(transfer.from().name()))
+                            .filter(payer -> payer != 0)
+                            .map(payer -> state.currency(state.currencyOf(payer))))
                     .orElse(NO_CURRENCY);
             return new Part(transfer, leg, money, WalletDocuments.NOTHING);
         }

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
@@ -118,7 +119,8 @@ public final class TransferSearch<T> implements Plan<Wallets> {
         if (!found.hasMoved()) {
             return Plan.done(found);
         }
-        IntStream indexes = found.confirms().stream().mapToInt(at -> at.partition() - first);
+        IntStream indexes =
+                found.confirms().stream().mapToInt(at -> Lineage.in(Lineage.generation(first), at.partition()) - first);
         return Plan.readEach(indexes, index -> new ReadLegs(found.confirms()))
                 .map(parts -> Stream.concat(
                                 found.legs().stream(), parts.stream().flatMap(List::stream))
@@ -131,7 +133,8 @@ public final class TransferSearch<T> implements Plan<Wallets> {
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<List<Transaction.Part>> found) {
             return read(
                     confirms.stream()
-                            .filter(at -> at.partition() == now.partition())
+                            .filter(at ->
+                                    Lineage.in(Lineage.generation(now.partition()), at.partition()) == now.partition())
                             .iterator(),
                     now,
                     new ArrayList<>(),
@@ -156,7 +159,7 @@ public final class TransferSearch<T> implements Plan<Wallets> {
         }
     }
 
-    /** Only the partition that pays the reversals of a leg has their row. */
+    /** The partition that pays the reversals of a leg has their row; its relatives may have an earlier one. */
     private Step<Wallets, Transaction> readReversals(Transaction found, int partitions) {
         if (!found.hasMoved()) {
             return Plan.done(found);
@@ -165,7 +168,7 @@ public final class TransferSearch<T> implements Plan<Wallets> {
         Consumer<List<Reversal>> keep = reversals -> {
             for (int i = 0; i < legs.size(); i++) {
                 Transaction.Part part = legs.get(i);
-                if (reversals.get(i).amount() != 0) {
+                if (reversals.get(i).amount() > part.reversal().amount()) {
                     legs.set(i, new Transaction.Part(part.transfer(), part.leg(), part.money(), reversals.get(i)));
                 }
             }

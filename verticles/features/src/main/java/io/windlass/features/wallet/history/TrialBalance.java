@@ -75,6 +75,12 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             add(new Line(currency, balance, BigInteger.ZERO, balance, 0));
         }
 
+        /** Adds the sums of another descendant of the partition. */
+        Part plus(Part other) {
+            other.lines.values().forEach(this::add);
+            return this;
+        }
+
         private void add(Line line) {
             lines.merge(line.currency.number(), line, Line::plus);
         }
@@ -122,7 +128,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
         Part part = new Part(moment.partition(), moment.sequence());
         cut.forEach(AccountRow.ROWS, row -> {
-            if (row.tenant() == tenant) {
+            if (row.tenant() == tenant && !row.hasLeft()) {
                 part.addAccount(
                         currencies.get(row.currency()),
                         row.kind(),

@@ -2,20 +2,27 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.Heritage;
 import io.windlass.features.wallet.ledger.Remark;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.HearBranch;
+import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.Share;
+import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
@@ -275,5 +282,29 @@ public final class Holds {
     public Stream<HoldGroup> openGroups() {
         return IntStream.range(0, (int) holdGroups.count())
                 .mapToObj(row -> holdGroups.at(row).group());
+    }
+
+    /** Keeps the holds of this child's payers, and the receiver's side of those whose payer is now in the sibling. */
+    public void divide(Fork fork) {
+        int here = fork.partition();
+        for (int row = (int) open.count() - 1; row >= 0; row--) {
+            Hold hold = open.at(row);
+            Hold.Terms terms = hold.terms();
+            int payer = fork.partitionOf(terms.tenant(), terms.from());
+            int before = hold.isAcross() ? hold.partition() : Lineage.parent(here);
+            int receiver =
+                    hold.hasReceiver() ? Heritage.keeper(fork, before, Slots.of(terms.tenant(), terms.to())) : payer;
+            if (payer == here) {
+                open.put(hold.in(receiver == here ? Leg.HERE : receiver));
+                continue;
+            }
+            open.remove(hold.id());
+            remarks.removeIfPresent(hold.id());
+            if (receiver == here) {
+                Transfer rest = Transfer.of(
+                        terms.holdId(), terms.tenant(), terms.from(), terms.to(), hold.remaining(), terms.currency());
+                TccGroups.of(wallets).expect(hold.id().group(), Share.taken(0, rest, Leg.HERE));
+            }
+        }
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * the edge before the requests, and is used once.
  *
  * <pre>
- *  look    in the payers' partitions; in all for a striped payer that has ids of format 2
+ *  look    in the payers' partitions; in all for a striped payer that has ids of format 2 or of an ancestor
  *  claim   in the payers' partitions, unless the request is decided there
  * </pre>
  *

@@ -35,7 +35,7 @@ final class Looks {
      *
      * @param rival the sequence at which another request has taken it, or 0
      * @param isKept whether the claim is stored
-     * @param isComplete whether all ids of the payer were claimed
+     * @param isComplete whether all ids of the payer were claimed, and this one was not used before a split
      */
     record Seen(long rival, boolean isKept, boolean isComplete) {}
 
@@ -46,10 +46,12 @@ final class Looks {
         }
 
         Seen seen(Wallets state) {
+            long used = state.sequenceOf(claim.scope(), claim.id());
+            boolean isInherited = used != 0 && state.heritage().isInherited(used);
             return new Seen(
                     claim.rival(state),
                     claim.isKept(state),
-                    IdClaim.complete(claim.scope()).isKept(state));
+                    !isInherited && IdClaim.complete(claim.scope()).isKept(state));
         }
     }
 

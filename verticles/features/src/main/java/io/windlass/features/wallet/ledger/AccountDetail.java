@@ -6,7 +6,7 @@ import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
 import java.util.PrimitiveIterator;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The fields of an account that only every 64th transfer reads.
@@ -58,13 +58,17 @@ record AccountDetail(
         @Override
         public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
             int words = words() + AccountRow.ROWS.words() + NAME_WORDS;
-            IntStream.Builder tenants = IntStream.builder();
-            cut.forEach(AccountRow.ROWS, account -> tenants.add(account.tenant()));
-            PrimitiveIterator.OfInt next = tenants.build().iterator();
+            LongStream.Builder tenants = LongStream.builder();
+            cut.forEach(AccountRow.ROWS, account -> tenants.add(account.hasLeft() ? Long.MIN_VALUE : account.tenant()));
+            PrimitiveIterator.OfLong next = tenants.build().iterator();
             cut.forEach(this, row -> {
+                long tenant = next.nextLong();
+                if (tenant == Long.MIN_VALUE) {
+                    return;
+                }
                 long texts = cut.bytes(row.idReference).length;
                 texts += row.metadataReference == 0 ? 0 : cut.bytes(row.metadataReference).length;
-                tenantBytes.accept(next.nextInt(), texts + (long) words * Long.BYTES + INDEX_BYTES);
+                tenantBytes.accept((int) tenant, texts + (long) words * Long.BYTES + INDEX_BYTES);
             });
         }
 

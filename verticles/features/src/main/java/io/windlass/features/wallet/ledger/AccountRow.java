@@ -7,13 +7,14 @@ import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
+import java.util.Arrays;
 
 /**
  * The fields of an account that transfers read and change; {@link AccountDetail} has the others. It
  * is copied for every decision and again for every commit, so it is kept as small as possible.
  *
  * <pre>
- *   0 handle           1-2 name hash      3 tenant 32 | currency 16 | kind 8 | state 8
+ *   0 handle           1-2 name hash      3 tenant 32 | currency 16 | left 1 | kind 7 | state 8
  *   4 overdraft limit  5 posted           6 held             7 incoming
  *   8 version          9 last sequence
  * </pre>
@@ -25,9 +26,17 @@ import io.windlass.kernel.table.RowType;
  * @param kind customer, external or system
  * @param standing the state and balances
  * @param lastSequence the sequence of its latest event
+ * @param hasLeft whether a split has given it to another partition, see {@link Heritage}
  */
 public record AccountRow(
-        long handle, Id128 name, int tenant, int currency, AccountKind kind, Balances standing, long lastSequence) {
+        long handle,
+        Id128 name,
+        int tenant,
+        int currency,
+        AccountKind kind,
+        Balances standing,
+        long lastSequence,
+        boolean hasLeft) {
     public static final RowType<AccountRow> ROWS = new Layout();
     static final int HANDLE = 0;
     static final int NAME = 1;
@@ -39,6 +48,23 @@ public record AccountRow(
     static final int VERSION = 8;
     static final int LAST_SEQUENCE = 9;
     private static final int WORDS = 10;
+    private static final long LEFT = 1 << 15;
+
+    /** Marks an account that has left. */
+    static final RowChange LEAVING = (words, at) -> words[at + PACKED] |= LEFT;
+
+    static boolean hasLeft(long packed) {
+        return (packed & LEFT) != 0;
+    }
+
+    /** Makes a stripe one that the event at {@code sequence} has opened. */
+    static RowChange emptying(long sequence) {
+        return (words, at) -> {
+            Arrays.fill(words, at + POSTED, at + VERSION, 0);
+            words[at + VERSION] = 1;
+            words[at + LAST_SEQUENCE] = sequence;
+        };
+    }
 
     static int tenant(long packed) {
         return (int) (packed >>> 32);
@@ -49,7 +75,7 @@ public record AccountRow(
     }
 
     static int kindCode(long packed) {
-        return (int) (packed >>> 8) & 0xFF;
+        return (int) (packed >>> 8) & 0x7F;
     }
 
     static int stateCode(long packed) {
@@ -122,6 +148,7 @@ public record AccountRow(
             words[at + NAME + 1] = row.name.low();
             words[at + PACKED] = Integer.toUnsignedLong(row.tenant) << 32
                     | (long) row.currency << 16
+                    | (row.hasLeft ? LEFT : 0)
                     | row.kind.code() << 8
                     | standing.state().code();
             words[at + OVERDRAFT_LIMIT] = standing.overdraftLimit();
@@ -149,7 +176,8 @@ public record AccountRow(
                     currency(packed),
                     AccountKind.CODES.get(kindCode(packed)),
                     standing,
-                    words[at + LAST_SEQUENCE]);
+                    words[at + LAST_SEQUENCE],
+                    hasLeft(packed));
         }
     }
 }

@@ -89,4 +89,8 @@ public record AccountView(RowCursor row) {
     public long incoming() {
         return row.word(AccountRow.INCOMING);
     }
+
+    boolean hasLeft() {
+        return AccountRow.hasLeft(row.word(AccountRow.PACKED));
+    }
 }

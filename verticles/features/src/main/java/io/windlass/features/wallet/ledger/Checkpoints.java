@@ -40,6 +40,7 @@ public final class Checkpoints {
 
     private final Rows<long[]> heads;
     private final AgeingLists lists;
+    private final Heritage heritage;
     private final Rows<AccountRow> accounts;
     private final AccountView account = AccountView.unset();
     private final Sink entry = new Sink(0);
@@ -49,7 +50,8 @@ public final class Checkpoints {
 
     private long dueAfter;
 
-    Checkpoints(TableSource source, AgeingLists lists) {
+    Checkpoints(TableSource source, AgeingLists lists, Heritage heritage) {
+        this.heritage = heritage;
         this.heads = source.rows(HEADS);
         this.accounts = source.rows(AccountRow.ROWS);
         this.lists = lists;
@@ -96,13 +98,13 @@ public final class Checkpoints {
                     .u64(account.overdraftLimit())
                     .u64(account.held())
                     .u64(account.incoming());
-            lists.add(new Id128(handle, 0), version / VERSIONS, entry, sequence);
+            lists.add(name(handle), version / VERSIONS, entry, sequence);
         }
     }
 
     /** An account at its last checkpoint up to {@code version}, without the posted balance. */
     public Balances standing(long handle, long version) {
-        return lists.find(new Id128(handle, 0), version / VERSIONS)
+        return lists.find(name(handle), version / VERSIONS)
                 .map(AgeingLists.Entry::bytes)
                 .map(bytes -> new Balances(
                         AccountState.CODES.get(bytes.u8()), bytes.u64(), 0, bytes.u64(), bytes.u64(), version))
@@ -136,5 +138,10 @@ public final class Checkpoints {
 
     private static Id128 name(Key transit) {
         return new Id128(transit.second(), transit.first());
+    }
+
+    /** A stripe that has begun anew repeats its versions. */
+    private Id128 name(long handle) {
+        return new Id128(handle, -heritage.beginning(handle));
     }
 }

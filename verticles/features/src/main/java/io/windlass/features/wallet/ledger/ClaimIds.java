@@ -70,8 +70,11 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
     }
 
     private Optional<Event<Wallets>> missing(Wallets state) {
-        List<IdClaim> missing =
-                claims.stream().filter(claim -> !claim.isKept(state)).distinct().toList();
+        List<IdClaim> missing = claims.stream()
+                .filter(claim -> !claim.isKept(state))
+                .map(claim -> claim.last(state))
+                .distinct()
+                .toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(new IdsClaimed(new ClaimIds(missing)));
     }
 

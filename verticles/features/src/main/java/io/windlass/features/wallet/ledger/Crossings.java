@@ -108,4 +108,10 @@ public final class Crossings {
                 && Transfer.refusalToHold(source, amount, currency).isEmpty()
                 && state.crossings().refusal(partition).isEmpty();
     }
+
+    /** Books the balance of an account that a split gives to {@code sibling}. No event before it sees that row. */
+    void handOver(int sibling, AccountView account) {
+        Transit empty = Transit.empty(sibling, account.tenant(), account.currency());
+        transits.put(transits.find(empty.key()).orElse(empty).plus(account.posted()));
+    }
 }

@@ -2,13 +2,18 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
+import java.util.stream.IntStream;
 
 /**
  * A pointer from an id to the request that has taken it. An id counts in the partition of its
  * payer; a request that is decided elsewhere, or under another payer, leaves a claim there. A claim
  * is a row among the decided ids, so every rule finds the id used.
+ *
+ * <p>The claim of an ancestor would let both its children decide the id. So it only leads on to a further claim, which
+ * the first request after the split takes for its own partition.
  *
  * @param scope the name hash of the payer, or a {@link Scope} derived from it
  * @param owner the scope under which the outcome is stored
@@ -52,21 +57,41 @@ public record IdClaim(Id128 scope, Id128 id, Id128 owner, int partition) {
 
     /** Whether this claim is stored. */
     public boolean isKept(Wallets state) {
-        return state.decided(scope, id)
-                .filter(row -> row.bodyHash() == fingerprint())
+        IdClaim last = last(state);
+        return state.lookUpRow(last.scope, id)
+                .filter(row -> row.bodyHash() == fingerprint(partition))
                 .isPresent();
+    }
+
+    /** This claim in the scope that counts: behind those that name an ancestor of its partition. */
+    IdClaim last(Wallets state) {
+        Id128 last = scope;
+        for (int generation = 0; generation < Lineage.generation(partition); generation++) {
+            long ancestor = fingerprint(Lineage.in(generation, partition));
+            if (state.lookUpRow(last, id)
+                    .filter(row -> row.bodyHash() == ancestor)
+                    .isPresent()) {
+                last = new Id128(last.high(), last.low() ^ Hashes.mix(generation + 1L));
+            }
+        }
+        return last.equals(scope) ? this : new IdClaim(last, id, owner, partition);
+    }
+
+    /** The indexes of the partitions that may have the outcome; {@code first} is the number of the lowest one. */
+    public IntStream deciders(int first) {
+        return Lineage.descendants(partition, Lineage.generation(first)).map(one -> one - first);
     }
 
     /** The sequence at which another request has taken the id, or 0. */
     public long rival(Wallets state) {
-        return isKept(state) ? 0 : state.sequenceOf(scope, id);
+        return isKept(state) || state.lookUp(last(state).scope, id) == 0 ? 0 : state.sequenceOf(scope, id);
     }
 
     DecidedId row(Moment moment) {
-        return new DecidedId(scope, id, moment.sequence(), fingerprint());
+        return new DecidedId(scope, id, moment.sequence(), fingerprint(partition));
     }
 
-    private long fingerprint() {
-        return Hashes.mix(Hashes.mix(owner.high() + partition) ^ owner.low());
+    private long fingerprint(int decider) {
+        return Hashes.mix(Hashes.mix(owner.high() + decider) ^ owner.low());
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.RowNotFetchedException;
 import io.windlass.kernel.table.TableSource;
@@ -30,12 +31,14 @@ public final class Reversals {
     private final Records<Reversal.Id, Reversal> taken;
 
     private final AgeingLists lists;
+    private final Forks forks;
     private boolean isShown;
 
     /** A sum with its index in its list. */
     public record Total(long index, Reversal sum) {}
 
-    Reversals(TableSource source, AgeingLists lists) {
+    Reversals(TableSource source, AgeingLists lists, Forks forks) {
+        this.forks = forks;
         this.lists = lists;
         this.given = Reversal.GIVEN.in(source);
         this.taken = Reversal.TAKEN.in(source);
@@ -115,7 +118,11 @@ public final class Reversals {
     public Reversal of(Transfer transfer) {
         Reversal.Id id = new Reversal.Id(transfer.from().name(), transfer.id().value());
         Reversal received = sum(true, id);
-        return received.amount() == 0 ? sum(false, id) : received;
+        if (received.amount() == 0) {
+            return sum(false, id);
+        }
+        // An ancestor may have had both accounts.
+        return forks.generation() == 0 ? received : sum(false, id).followedBy(received);
     }
 
     /** Runs a question in which events show later reversals. Streams and exports cannot wait for files. */

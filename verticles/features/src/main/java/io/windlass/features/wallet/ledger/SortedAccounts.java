@@ -54,9 +54,10 @@ public final class SortedAccounts {
     /** Returns up to {@code limit} accounts with a prefix, beginning at the id {@code first}. */
     public List<WalletAccount> from(int tenant, String prefix, String first, int limit) {
         return Arrays.stream(numbers, search(new Entry(tenant, first, 0), count), count)
-                .limit(limit)
                 .mapToObj(this::entry)
                 .takeWhile(entry -> entry.tenant == tenant && entry.id.startsWith(prefix))
+                .filter(entry -> !state.heritage().hasLeft(state.handleAt(entry.number)))
+                .limit(limit)
                 .map(entry -> state.numbered(entry.number))
                 .toList();
     }

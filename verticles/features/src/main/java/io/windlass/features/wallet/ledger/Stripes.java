@@ -7,6 +7,7 @@ import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Records;
@@ -15,6 +16,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -43,7 +45,7 @@ public final class Stripes {
     /** Set in the handle that clients get for a striped account, beside the home stripe's bits. */
     public static final long HANDLE_BIT = 1L << (RowType.NUMBER_BITS - 1);
 
-    private static final RowType<NamedRow> HANDLES = NamedRow.rows("stripe-handles");
+    public static final RowType<NamedRow> HANDLES = NamedRow.rows("stripe-handles");
     public static final List<RowType<?>> TABLES = List.of(Stripe.ROWS, Closing.ROWS, HANDLES);
 
     private final Records<Id128, Stripe> stripes;
@@ -61,7 +63,7 @@ public final class Stripes {
     }
 
     /** The id whose partition runs a transfer from a striped account. */
-    static String anchor(Transfer transfer, boolean isToStripe) {
+    public static String anchor(Transfer transfer, boolean isToStripe) {
         return isToStripe ? transfer.id().words() : transfer.to().text();
     }
 
@@ -79,7 +81,9 @@ public final class Stripes {
 
     /** Whether an account is a stripe, and its home stripe is in another partition. */
     public boolean isAway(Id128 name, Moment now) {
-        return find(name).filter(stripe -> stripe.home() != now.partition()).isPresent();
+        return find(name)
+                .filter(stripe -> !Lineage.descends(stripe.home(), now.partition()))
+                .isPresent();
     }
 
     /**
@@ -177,5 +181,13 @@ public final class Stripes {
     /** The locks that have expired. Committed rows only. */
     public List<StripeLock> expiredLocks(Deadlines deadlines) {
         return locksByEnd.due(deadlines, COUNT_MAX);
+    }
+
+    /** Tells every stripe the partitions after a split. */
+    void spread(Fork fork) {
+        for (int row = 0; row < stripes.count(); row++) {
+            Stripe old = stripes.at(row);
+            stripes.put(new Stripe(old.name(), old.homeHandle(), fork.first(), fork.partitions(), old.revision()));
+        }
     }
 }

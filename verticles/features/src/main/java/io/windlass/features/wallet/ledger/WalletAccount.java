@@ -35,7 +35,8 @@ public record WalletAccount(AccountProfile profile, Balances standing, long last
                 profile.currency(),
                 profile.kind(),
                 standing,
-                lastSequence);
+                lastSequence,
+                false);
     }
 
     AccountDetail detail() {

@@ -26,7 +26,12 @@ public final class WalletDocuments {
     private WalletDocuments() {}
 
     public static AccountDocument account(Wallets state, WalletAccount account, Moment now) {
-        return AccountDocument.of(state, account.profile(), account.standing(), now.position(account.lastSequence()));
+        long last = account.lastSequence();
+        return AccountDocument.of(
+                state,
+                account.profile(),
+                account.standing(),
+                state.heritage().ancestry(now).partitionAt(last) + ":" + last);
     }
 
     public static Document balance(Wallets state, WalletAccount account, Moment now) {

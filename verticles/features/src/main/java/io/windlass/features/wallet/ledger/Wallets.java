@@ -55,6 +55,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     private final Reversals reversals;
     private final AgeingLists lists;
     private final Checkpoints checkpoints;
+    private final Heritage heritage;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
     private final LocalTransfer local = new LocalTransfer(this);
@@ -68,10 +69,11 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         this.ids = source.rows(IDS);
         this.bytes = source.bytes();
         this.lists = new AgeingLists(source.rows(LISTS));
-        this.checkpoints = new Checkpoints(source, lists);
+        this.heritage = new Heritage(source);
+        this.checkpoints = new Checkpoints(source, lists, heritage);
         this.crossings = new Crossings(source, checkpoints);
         this.stripes = new Stripes(source);
-        this.reversals = new Reversals(source, lists);
+        this.reversals = new Reversals(source, lists, heritage.forks());
     }
 
     /** The state that a package above the ledger keeps. */
@@ -118,6 +120,10 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         return checkpoints;
     }
 
+    public Heritage heritage() {
+        return heritage;
+    }
+
     /** The reversed amounts of transfers. */
     public Reversals reversals() {
         return reversals;
@@ -138,14 +144,14 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         return source.foreignRows(NAMES)
                 .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, NOBODY))
                 .flatMap(handle ->
-                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row())
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()) && !view.hasLeft()
                                 ? Transfer.refusalToTake(view, 0, currency)
                                 : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
     }
 
     public Optional<WalletAccount> find(Id128 name) {
         long handle = handleOf(name);
-        return handle == NOBODY ? Optional.empty() : Optional.of(account(handle));
+        return handle == NOBODY || heritage.hasLeft(handle) ? Optional.empty() : Optional.of(account(handle));
     }
 
     public Optional<WalletAccount> find(int tenant, String accountId) {
@@ -172,9 +178,9 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         return view(handleOf(name), view);
     }
 
-    /** Positions {@code view} on an account; returns false if the account does not exist. */
+    /** Positions {@code view} on an account; returns false if it does not exist, or has left. */
     public boolean view(long handle, AccountView view) {
-        return accounts.seek(handle, view.row());
+        return accounts.seek(handle, view.row()) && !view.hasLeft();
     }
 
     public WalletAccount account(long handle) {
@@ -183,7 +189,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
                 .orElseThrow(() -> new Invariant(NO_ROW));
     }
 
-    /** The number of accounts that were ever opened. */
+    /** The number of accounts that were ever opened, with those that have left. */
     public long accountCount() {
         return accounts.count();
     }
@@ -224,7 +230,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         return touchAccount(handleOf(name));
     }
 
-    /** The handle of the account with this name, or {@link #NOBODY}. */
+    /** The handle of the account with this name, even if it has left, or {@link #NOBODY}. */
     public long handleOf(Id128 name) {
         return names.word(Key.of(name), NamedRow.HANDLE, NOBODY);
     }
@@ -289,7 +295,11 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     /** The same for an id that was not prefetched, see {@link Rows#lookUp}. */
     public long lookUp(Id128 source, Id128 id) {
-        return ids.lookUp(Key.of(source, id)).map(DecidedId::sequence).orElseGet(() -> begun(source, id));
+        return lookUpRow(source, id).map(DecidedId::sequence).orElseGet(() -> begun(source, id));
+    }
+
+    Optional<DecidedId> lookUpRow(Id128 source, Id128 id) {
+        return ids.lookUp(Key.of(source, id));
     }
 
     /** Whether an id of a source account was used. */

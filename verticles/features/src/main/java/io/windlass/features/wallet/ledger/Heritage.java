@@ -1,0 +1,112 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.split.Forks;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import java.util.stream.Stream;
+
+/**
+ * What a partition has from its ancestors. An account goes to the child of its slot, and a stripe away from home to the
+ * heir. The other child keeps the row of an account with a mark, since old events name it, and begins a stripe anew.
+ * Both keep all ids, so each knows the first answer to a request that is routed to it now.
+ */
+public final class Heritage {
+    private final Forks forks;
+    private final Rows<AccountRow> accounts;
+    private final Rows<AccountDetail> details;
+
+    Heritage(TableSource source) {
+        this.forks = new Forks(source);
+        this.accounts = source.rows(AccountRow.ROWS);
+        this.details = source.rows(AccountDetail.ROWS);
+    }
+
+    public Forks forks() {
+        return forks;
+    }
+
+    public Ancestry ancestry(Moment now) {
+        return forks.ancestry(now.partition());
+    }
+
+    /** The number that the partition has now, given an event of its log. */
+    public int partition(Moment logged) {
+        return forks.newest().map(Fork::partition).orElse(logged.partition());
+    }
+
+    /** Whether an ancestor has logged the event at {@code sequence}. */
+    public boolean isInherited(long sequence) {
+        return forks.newest().filter(fork -> sequence <= fork.sequence()).isPresent();
+    }
+
+    /** Whether an account that has a row lives in another partition now. */
+    public boolean hasLeft(long handle) {
+        return AccountRow.hasLeft(accounts.word(handle, AccountRow.PACKED));
+    }
+
+    /** The partition that has an account or a stripe of the partition {@code before}, after {@code fork}. */
+    public static int keeper(Fork fork, int before, int slot) {
+        int home = fork.partitionOf(slot);
+        return Lineage.descends(home, before) ? home : Lineage.in(fork.generation(), before);
+    }
+
+    /** The generation in which a stripe has last begun anew; 0 for every other account. */
+    int beginning(long handle) {
+        int generation = forks.generation();
+        if (generation > 0) {
+            Fork fork = forks.newest().orElseThrow();
+            while (generation > 0
+                    && Lineage.descends(
+                            keeper(fork, Lineage.in(generation - 1, fork.partition()), slot(handle)),
+                            Lineage.in(generation, fork.partition()))) {
+                generation--;
+            }
+        }
+        return generation;
+    }
+
+    /**
+     * Whether this is the one partition that shows and reverses a payment of its log. That is the descendant with the
+     * first of these ids, or else the heir.
+     */
+    public boolean answersFor(Moment logged, int tenant, String... ids) {
+        return forks.newest()
+                .map(fork -> fork.partition()
+                        == Stream.of(ids)
+                                .map(id -> fork.partitionOf(tenant, id))
+                                .filter(partition -> Lineage.descends(partition, logged.partition()))
+                                .findFirst()
+                                .orElse(Lineage.in(fork.generation(), logged.partition())))
+                .orElse(true);
+    }
+
+    /** Gives up the accounts of the sibling. The clearing account with the sibling takes their balances. */
+    public void divide(Wallets state, Fork fork) {
+        int parent = Lineage.parent(fork.partition());
+        int sibling = fork.partition() + (fork.isHeir() ? 1 : -1);
+        AccountView account = AccountView.unset();
+        for (long number = 1; number <= state.accountCount(); number++) {
+            long handle = state.handleAt(number);
+            if (keeper(fork, parent, slot(handle)) == sibling && state.view(handle, account)) {
+                state.crossings().handOver(sibling, account);
+                if (state.stripes().has(account.name())) {
+                    accounts.change(handle, AccountRow.emptying(fork.sequence() + 1));
+                    details.change(handle, AccountDetail.linking(Skips.WORDS, 0));
+                } else {
+                    accounts.change(handle, AccountRow.LEAVING);
+                }
+            }
+        }
+        state.stripes().spread(fork);
+    }
+
+    /** The slot of an account's id. */
+    public static int slot(long handle) {
+        return (int) (handle >>> RowType.NUMBER_BITS);
+    }
+}
