@@ -10,7 +10,6 @@ import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Splits;
 import io.windlass.server.production.MainFlow;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,8 +111,11 @@ public final class SplitCampaign {
             try {
                 flow.runToEnd(cluster.client(1 + turn.getAndIncrement() % nodes), id);
                 return true;
-            } catch (UncheckedIOException killed) {
-                return false;
+            } catch (AssertionError failure) {
+                if (failure.getCause() instanceof IOException) {
+                    return false;
+                }
+                throw failure;
             }
         });
     }
