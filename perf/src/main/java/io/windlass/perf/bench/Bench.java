@@ -38,6 +38,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             EmptyCommand.class,
             OverloadCommand.class,
             PausesCommand.class,
+            SplitCommand.class,
             FailoverCommand.class,
             ElectionsCommand.class,
             LiveCommand.class,

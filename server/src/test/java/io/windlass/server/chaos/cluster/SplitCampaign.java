@@ -68,7 +68,6 @@ public final class SplitCampaign {
 
     /** Returns the number of flows. */
     int run() throws IOException {
-        cluster.set("WINDLASS_PEERS_REPLICAS", "3");
         cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
         cluster.run("start", "--nodes", "1");
         Stream.of(MainFlow.values())
@@ -121,6 +120,7 @@ public final class SplitCampaign {
     }
 
     private void add() throws IOException {
+        cluster.set("WINDLASS_PEERS_REPLICAS", "3");
         say.accept(cluster.run("add", "--nodes", "2"));
         nodes += 2;
         say.accept(cluster.run("rebalance"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.base.client.Await;
+import io.windlass.edge.access.KeySecret;
 import io.windlass.server.PlacedNodes;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.it.harness.Client;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SplitIT {
     private static final int ACCOUNTS = 16;
     private static final String MONEY = "money";
+    private static final String KEY = "{\"name\":\"owner\",\"grants\":[\"wallet:read\"]}";
 
     @TempDir
     private Path directory;
@@ -63,6 +66,21 @@ class SplitIT {
                     node.post("/v1/transfers", transfer(0, "first")).expect(200).body());
             node.get("/v1/accounts/to0?position=" + first.at("/position")).expect(200);
             assertPaid(node, paid);
+        }
+    }
+
+    @Test
+    void aKeyThatIsRevokedAfterASplitIsRefused() throws IOException {
+        KeySecret secret = KeySecret.draw(new SecureRandom());
+        String line = secret.key("0", "read+write+operate").orElseThrow().line();
+        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "http.keys=" + line)) {
+            Client owner = new Client(nodes.client(1).base(), nodes.client(1).http(), secret.text());
+            Got other = owner.post("/v1/keys", KEY).expect(201);
+            Client revoked = new Client(owner.base(), owner.http(), other.at("/key"));
+            Splits.split(owner, MONEY, 2);
+            revoked.get("/v1/whoami").expect(200);
+            owner.delete("/v1/keys/" + other.at("/key_id")).expect(200);
+            revoked.get("/v1/whoami").expect(401);
         }
     }
 

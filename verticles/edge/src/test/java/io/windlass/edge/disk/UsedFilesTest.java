@@ -51,6 +51,20 @@ class UsedFilesTest {
     }
 
     @Test
+    void aFileThatASiblingSharesIsNeitherWrittenOverNorEmptied() throws IOException {
+        try (FileDisk disk = FileDisk.open(root)) {
+            disk.replace("parent/used", filled(LARGE, 1));
+            disk.replace("parent/mapped", filled(LARGE, 2));
+            Directories.share(root.resolve("parent"), root.resolve("child"), name -> false);
+            disk.delete("parent/used");
+            disk.deleteMapped("parent/mapped");
+            disk.replace("parent/new", filled(LARGE, 3));
+            assertArrayEquals(filled(LARGE, 1), disk.read("child/used").orElseThrow());
+            assertArrayEquals(filled(LARGE, 2), disk.read("child/mapped").orElseThrow());
+        }
+    }
+
+    @Test
     void aSmallFileIsRemoved() throws IOException {
         try (FileDisk disk = FileDisk.open(root)) {
             disk.replace("parts/1", filled(100, 1));

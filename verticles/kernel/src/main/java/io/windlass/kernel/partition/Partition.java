@@ -1,7 +1,6 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.PackedCommands;
@@ -192,7 +191,7 @@ public final class Partition implements Consensus.Listener {
 
     /** Whether the rows are its own, and no longer those of its parent. Nothing is decided or read until then. */
     public boolean isDivided() {
-        return hosts.generation() == Lineage.generation(number);
+        return hosts.isDivided(number);
     }
 
     /** Whether a split lets it start no work. */
@@ -239,7 +238,7 @@ public final class Partition implements Consensus.Listener {
             return;
         }
         phase = Phase.FOLLOWING;
-        hosts.publish(observer);
+        hosts.publish(number, observer);
         upkeep.measure();
         observer.reached(0, applied.end().sequence(), digest());
         applied.reportRecovery(observer);
@@ -338,7 +337,7 @@ public final class Partition implements Consensus.Listener {
         upkeep.committed(events);
         builder.chain.releaseIfComplete();
         inbox.wake();
-        hosts.publish(observer);
+        hosts.publish(number, observer);
         inFlight.remove(inTerm, events)
                 .ifPresent(frame -> frame.commit(observer, world.clock().monotonicNanos()));
         if (phase != Phase.RECOVERING) {

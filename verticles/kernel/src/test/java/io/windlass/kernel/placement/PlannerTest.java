@@ -9,6 +9,7 @@ import io.windlass.kernel.placement.PlacedNode.State;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -26,6 +27,17 @@ class PlannerTest {
         assertEquals(18, moves(after));
         assertEquals(12, after.share("n10", numbers(12)));
         assertEquals(6, arrived(after).share("n10", numbers(12)));
+    }
+
+    @Test
+    void childrenTakeThePlaceOfTheirParentForGood() {
+        Placement before = withNodes(created(3, 0, numbers(1)), 6, 0);
+        Placement split = Planner.complete(before, List.of(4_001, 4_002), node -> true);
+        assertEquals(Set.of(4_001, 4_002), split.partitions().keySet());
+        assertEquals(
+                before.of(1).orElseThrow().nodes(),
+                split.of(4_002).orElseThrow().nodes());
+        assertEquals(split, Planner.complete(split, List.of(1), node -> true));
     }
 
     @Test

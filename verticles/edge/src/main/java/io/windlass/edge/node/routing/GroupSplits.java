@@ -41,8 +41,8 @@ public final class GroupSplits {
                 .orElseGet(() -> Future.succeededFuture(NodeReplies.starting()));
     }
 
-    /** Passes the shared tables of a partition that has ended on to its descendants. */
+    /** Passes the shared tables of a partition that has ended on to its heir. */
     public void inherit(int parent, int generation) {
-        tables.split(parent, Lineage.descendants(parent, generation).boxed().toList());
+        tables.split(parent, Lineage.in(generation, parent));
     }
 }

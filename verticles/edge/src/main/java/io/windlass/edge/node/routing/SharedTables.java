@@ -50,12 +50,14 @@ final class SharedTables {
         }
     }
 
-    /** Children begin with the tables of their parent, so that no version goes back while they recover. */
-    synchronized void split(int parent, List<Integer> children) {
+    /**
+     * The heir begins with the tables of its parent, so that no version goes back. Other children may lack a table, and
+     * must not hold its version back.
+     */
+    synchronized void split(int parent, int heir) {
         ended.add(parent);
         for (Map<Integer, SharedTable> versions : published.values()) {
-            Optional.ofNullable(versions.remove(parent))
-                    .ifPresent(table -> children.forEach(child -> versions.put(child, table)));
+            Optional.ofNullable(versions.remove(parent)).ifPresent(table -> versions.putIfAbsent(heir, table));
         }
     }
 

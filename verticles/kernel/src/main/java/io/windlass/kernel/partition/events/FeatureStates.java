@@ -8,6 +8,7 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.split.Fork;
@@ -75,9 +76,14 @@ public final class FeatureStates {
                 : Math.max(observer.clusterFormat(), formats.get().decided().inUse());
     }
 
-    /** Publishes the shared tables and the format, if they have changed. */
-    public void publish(PartitionObserver observer) {
-        all.forEach(hosted -> publish(hosted, observer));
+    /**
+     * Publishes the shared tables and the format, if they have changed. A child publishes none of its parent's tables,
+     * since it may be about to drop them.
+     */
+    public void publish(int partition, PartitionObserver observer) {
+        if (isDivided(partition)) {
+            all.forEach(hosted -> publish(hosted, observer));
+        }
         int format =
                 formats.isEmpty() ? Formats.FIRST : formats.get().committed().inUse();
         if (format > observer.clusterFormat()) {
@@ -121,6 +127,11 @@ public final class FeatureStates {
     /** The generation of the committed rows. */
     public int generation() {
         return formats.isEmpty() ? 0 : formats.get().committed().split().forks().generation();
+    }
+
+    /** Whether the committed rows are those of the partition with this number, and not of an ancestor. */
+    public boolean isDivided(int partition) {
+        return generation() == Lineage.generation(partition);
     }
 
     /** Whether a split has paused the decided rows. */

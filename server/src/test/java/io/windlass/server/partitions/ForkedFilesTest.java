@@ -1,0 +1,49 @@
+package io.windlass.server.partitions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.edge.disk.FileDisk;
+import io.windlass.kernel.log.CommitHint;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.PartitionFiles;
+import io.windlass.server.config.PartitionGroup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ForkedFilesTest {
+    private static final PartitionGroup PARENTS = new PartitionGroup(GroupKind.MONEY, 1);
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void childrenShareWhatIsSealedAndHaveTheirOwnOpenSegments() throws IOException {
+        try (FileDisk disk = FileDisk.open(root)) {
+            for (long segment : List.of(1L, 5L, 9L)) {
+                disk.replace(PartitionFiles.log(1).path(segment), new byte[] {1});
+            }
+            disk.replace(CommitHint.path("partitions/1"), CommitHint.file(7));
+            disk.replace("partitions/4002/left-by-a-crash", new byte[] {1});
+            ForkedFiles files = new ForkedFiles(disk, new GroupCounts(disk));
+            assertEquals(List.of(4_001, 4_002), files.fork(PARENTS, PARENTS.in(1)));
+            assertEquals(disk.list("partitions/1"), disk.list("partitions/4002"));
+            List<String> shared = new ArrayList<>();
+            for (String name : disk.list("partitions/1")) {
+                if (Files.isSameFile(
+                        root.resolve("partitions/4001/" + name), root.resolve("partitions/4002/" + name))) {
+                    shared.add("partitions/1/" + name);
+                }
+            }
+            assertEquals(List.of(PartitionFiles.log(1).path(1)), shared);
+            files.deleteAncestors(PARENTS.in(1));
+            assertEquals(List.of(), disk.list("partitions/1"));
+            assertEquals(List.of(4_001, 4_002), GroupCounts.partitions(disk));
+        }
+    }
+}

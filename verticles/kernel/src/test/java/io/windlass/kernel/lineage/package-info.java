@@ -1,0 +1,2 @@
+/** Tests the numbers of partitions across splits. */
+package io.windlass.kernel.lineage;
