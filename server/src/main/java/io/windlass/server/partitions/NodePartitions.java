@@ -260,8 +260,9 @@ public final class NodePartitions {
         }
     }
 
+    /** Whether the placement has a group, or another node has split it. */
     private boolean isPlaced(PartitionGroup group) {
-        return cluster().placement().of(group.first()).isPresent();
+        return cluster().placement().of(group.first()).isPresent() || cluster().generation(group.first()) > 0;
     }
 
     /** The cluster as this node sees it. Any thread. */
