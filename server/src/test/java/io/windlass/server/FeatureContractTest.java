@@ -9,6 +9,7 @@ import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.partitions.Replicas;
 import io.windlass.server.systems.Features;
 import java.util.List;
 import java.util.Map;
@@ -303,5 +304,15 @@ class FeatureContractTest {
 
     private static Stream<DynamicTest> forEach(List<Feature<?>> features, Consumer<Feature<?>> check) {
         return features.stream().map(feature -> DynamicTest.dynamicTest(feature.name(), () -> check.accept(feature)));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyTableOfMoneyAndLiveDividesInASplit() {
+        return forEach(
+                Stream.of("money", "live")
+                        .flatMap(group -> Replicas.features(FEATURES, group).stream())
+                        .distinct()
+                        .toList(),
+                feature -> assertEquals(List.of(), feature.division().missing(feature.tables())));
     }
 }

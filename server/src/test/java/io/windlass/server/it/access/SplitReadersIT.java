@@ -1,6 +1,7 @@
 package io.windlass.server.it.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -78,11 +79,19 @@ class SplitReadersIT {
             for (int i = 0; i < lists.size(); i++) {
                 List<JsonNode> now = rows(lists.get(i), 1_000, "");
                 assertEquals(before.get(i), now.subList(0, before.get(i).size()), lists.get(i));
-                assertEquals(positions(now), positions(rows(lists.get(i), 5, "")), lists.get(i));
+                assertSameEvents(positions(now), positions(rows(lists.get(i), 5, "")));
             }
             assertEquals(positions(before.get(0).subList(7, before.get(0).size())), positions(rows(ALL, 7, cursor)));
             assertEquals(paid, rows(TRANSFERS, 1_000, "").size());
             assertEquals(paid, rows(TRANSFERS + "&reference=order", 1_000, "").size());
+            assertEquals(paid, volume(""));
+            assertEquals(
+                    paid - 2 * ACCOUNTS,
+                    volume("&after="
+                            + before.get(0)
+                                    .get(before.get(0).size() - 1)
+                                    .path("cut")
+                                    .asText()));
             assertEveryCutLeadsToTheRest();
             for (int i = 0; i < queries.size(); i++) {
                 List<String> wanted =
@@ -176,6 +185,10 @@ class SplitReadersIT {
     @Test
     void keysUsersAndTheirListsStay() throws IOException {
         try (LocalNode node = start()) {
+            String key = http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"read\",\"write\",\"operate\"]}")
+                    .expect(201)
+                    .at("/key");
+            http = new Client(http.base(), http.http(), key);
             for (int i = 0; i < 3; i++) {
                 http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"wallet:read\"]}")
                         .expect(201);
@@ -183,7 +196,7 @@ class SplitReadersIT {
                         .expect(201);
             }
             http.post("/v1/users/u/sign-out", "{}").expect(200);
-            Await.until(() -> page("/v1/audit/actions").json().path("actions").size() >= 3);
+            assertTrue(page("/v1/audit/actions").json().path("actions").size() >= 3);
             List<String> reads = new ArrayList<>(List.of("/v1/users/u/access"));
             for (String list : List.of("/v1/keys", "/v1/webhooks", "/v1/audit/actions")) {
                 reads.add(list + "?cursor=" + page(list + "?limit=1").at("/next_cursor"));
@@ -258,10 +271,16 @@ class SplitReadersIT {
         }
     }
 
-    /** A stream merges the partitions of one generation as their events arrive. */
     private static void assertStreamed(List<String> wanted, OpenEvents stream) {
-        List<String> got = positions(
-                stream.read(wanted.size()).stream().map(SplitReadersIT::json).toList());
+        assertSameEvents(
+                wanted,
+                positions(stream.read(wanted.size()).stream()
+                        .map(SplitReadersIT::json)
+                        .toList()));
+    }
+
+    /** The partitions of one generation may be merged in another order. */
+    private static void assertSameEvents(List<String> wanted, List<String> got) {
         Comparator<String> byPartition = Comparator.comparing(position -> position.split(":", 2)[0]);
         assertEquals(
                 wanted.stream().sorted(byPartition).toList(),
@@ -336,5 +355,15 @@ class SplitReadersIT {
                     .expect(200);
         }
         Await.until(() -> http.get("/v1/audit/in-transit").at("/total").equals("0"));
+    }
+
+    private int volume(String after) {
+        return page("/v1/audit/transfer-volume?consistency=strong&from=2020-01-01T00:00:00Z" + after)
+                .expect(200)
+                .json()
+                .findValues("count")
+                .stream()
+                .mapToInt(JsonNode::asInt)
+                .sum();
     }
 }
