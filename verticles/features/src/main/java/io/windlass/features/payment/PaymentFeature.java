@@ -42,7 +42,6 @@ import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.sandbox.ProviderEvent;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.sellers.SellerEvent;
-import io.windlass.features.payment.state.PaymentDivision;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -52,7 +51,6 @@ import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.payment.stripe.StripeCalls;
 import io.windlass.features.payment.stripe.StripePages;
 import io.windlass.kernel.answer.Rejection;
-import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Effect;
@@ -64,7 +62,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -74,7 +71,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** The payment system: charges, refunds, payouts and reconciliation. */
-public final class PaymentFeature implements ChannelFeature<Payments>, RestoredPayments {
+public final class PaymentFeature implements DividedPayments, RestoredPayments {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
@@ -193,11 +190,6 @@ public final class PaymentFeature implements ChannelFeature<Payments>, RestoredP
     @Override
     public List<RowType<?>> tables() {
         return Payments.TABLES;
-    }
-
-    @Override
-    public Division<Payments> division() {
-        return PaymentDivision.rules();
     }
 
     @Override

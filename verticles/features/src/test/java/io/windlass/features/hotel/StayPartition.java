@@ -141,11 +141,16 @@ final class StayPartition {
     /** A split whose heir gets all slots: every stored number of a partition is now that of an ancestor. */
     void split() {
         if (Lineage.generation(partition) < Lineage.GENERATIONS_MAX) {
-            partition = Lineage.in(Lineage.generation(partition) + 1, partition);
-            Fork fork = Fork.of(partition, 1, log.size());
-            new Forks(tables.committed()).add(fork);
-            hosts.forEach(one -> one.divide(fork));
-            tables.settled();
+            become(Lineage.in(Lineage.generation(partition) + 1, partition), 1);
         }
+    }
+
+    /** Goes on as a child in a group of {@code partitions}. */
+    void become(int child, int partitions) {
+        partition = child;
+        Fork fork = Fork.of(child, partitions, log.size());
+        new Forks(tables.committed()).add(fork);
+        hosts.forEach(one -> one.divide(fork));
+        tables.settled();
     }
 }

@@ -17,11 +17,15 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +47,7 @@ public final class MoneyPartition {
     private final List<Event<?>> log = new ArrayList<>();
     private final List<Consumer<MoneyPartition>> replays = new ArrayList<>();
     private int committedCount;
+    private int partition = 1;
 
     /** Whether outcomes log their fallback, as they do beside an older release. */
     boolean isUpgrading;
@@ -52,6 +57,7 @@ public final class MoneyPartition {
     MoneyPartition(PaymentFeature feature) {
         var types = new ArrayList<>(WALLET.tables());
         types.addAll(feature.tables());
+        types.add(Forks.TABLE);
         tables = new Tables(types);
         aged = new Aged(tables.ageing());
         wallet = new Hosted<>(WALLET);
@@ -203,6 +209,27 @@ public final class MoneyPartition {
         return nowNanos;
     }
 
+    /** Goes on as a child of a split, in a group of {@code partitions}. */
+    void become(int child, int partitions) {
+        partition = child;
+        Fork fork = Fork.of(child, partitions, log.size());
+        new Forks(tables.committed()).add(fork);
+        WALLET.division().apply(WALLET.state(tables.committed()), tables.committed(), fork);
+        payments.feature.division().apply(payments.committed, tables.committed(), fork);
+        tables.settled();
+    }
+
+    /** The numbers of rows in those tables of payments that have some. */
+    Map<String, Long> counts() {
+        Map<String, Long> counts = new TreeMap<>();
+        payments.feature
+                .tables()
+                .forEach(type ->
+                        counts.put(type.name(), tables.committed().rows(type).count()));
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
     long digest() {
         return tables.digest();
     }
@@ -212,6 +239,6 @@ public final class MoneyPartition {
     }
 
     private Moment moment(long sequence) {
-        return new Moment(1, sequence, nowNanos);
+        return new Moment(partition, sequence, nowNanos);
     }
 }

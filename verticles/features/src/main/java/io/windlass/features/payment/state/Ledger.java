@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class Ledger {
     private final Records<Opened.Id, Opened> opened;
     private final Records<PendingTransfer.Id, Explained> purposes;
     private final Channels channels;
+    final Forks forks;
     private final Records<QuietOrder.Id, QuietOrder> quiet;
     private final Payments state;
 
@@ -92,6 +94,7 @@ public final class Ledger {
 
     Ledger(TableSource source, TableSource partition, Payments state) {
         this.receivers = new Receivers(partition);
+        this.forks = new Forks(partition);
         this.postings = state.postings;
         this.opened = Opened.ROWS.in(source);
         this.purposes = Explained.ROWS.in(source);
@@ -265,7 +268,7 @@ public final class Ledger {
 
     private TransferOrder.Party present(int tenant, TransferOrder.Party stored) {
         String id = stored.accountId();
-        return new TransferOrder.Party(id, state.forks.follow(stored.partition(), tenant, id));
+        return new TransferOrder.Party(id, forks.follow(stored.partition(), tenant, id));
     }
 
     private static TransferOrder.Party party(String account, Moment moment) {

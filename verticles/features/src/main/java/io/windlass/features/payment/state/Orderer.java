@@ -68,7 +68,7 @@ public record Orderer(
     /** The orderer at its address after all splits. The id of its payment routes to it. */
     public Orderer present(Payments state) {
         int stored = ChannelAddress.partition(from);
-        int partition = state.forks.follow(stored, id.tenant(), id.paymentId());
+        int partition = state.ledger.forks.follow(stored, id.tenant(), id.paymentId());
         if (partition == stored) {
             return this;
         }

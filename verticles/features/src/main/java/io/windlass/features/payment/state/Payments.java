@@ -20,7 +20,6 @@ import io.windlass.kernel.record.archive.ArchiveTables;
 import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
@@ -112,7 +111,6 @@ public final class Payments implements ChannelState, ArchiveState {
     public final Reconciliations reconciliations;
     public final Risks risks;
     public final Serials serials;
-    public final Forks forks;
     public final StuckRows stuck;
     public final Ledger ledger;
     public final Books books;
@@ -141,7 +139,6 @@ public final class Payments implements ChannelState, ArchiveState {
         this.archive = ARCHIVE.in(tables);
         TableSource source = archive.tables();
         this.settings = settings;
-        this.forks = new Forks(tables);
         this.sellers = Seller.ROWS.in(source);
         this.sellersByName =
                 sellers.namedBy(row -> row.id().tenant(), row -> row.id().sellerId());

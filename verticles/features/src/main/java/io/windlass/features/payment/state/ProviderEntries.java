@@ -100,7 +100,7 @@ public final class ProviderEntries {
                 && state.stripe
                         .entries
                         .find(new BalanceEntry.Id(StripeFeed.Id.ANY, id.entryId()))
-                        .filter(one -> state.forks.keeps(Ledger.home(one.booker())))
+                        .filter(one -> state.ledger.forks.keeps(Ledger.home(one.booker())))
                         .isPresent();
     }
 
