@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Splits money under stays in every state, whose hotels, accounts and payments then part. */
 class SplitStaysIT {
-    private static final List<String> HOTELS = List.of("h1", "h2", "h3", "h4", "h5", "h6");
+    /** One in each quarter of the slots. */
+    private static final List<String> HOTELS = List.of("h1", "h4", "harbour", "park");
+
     private static final String NIGHT = "2030-03-01";
 
     @TempDir
@@ -51,13 +53,16 @@ class SplitStaysIT {
         try (RunningServer server = Launch.on(data)
                 .with("groups.money.partitions=" + founded)
                 .with("log.segment.bytes=1048576")
+                .with("systems=wallet,payment,hotel")
                 .startReady()) {
             http = server.client();
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             List<Stays> stays = HOTELS.stream().map(this::fill).toList();
 
+            charge(stays.stream().map(Stays::byCard).toList());
+
             split(stays, 2 * founded);
-            stays.forEach(one -> charge(one.onPage));
+            charge(stays.stream().map(Stays::onPage).toList());
             stays.forEach(one ->
                     assertEquals("PAID", pay(one.draft, account(one.hotel)).at("/status")));
             split(stays, 4 * founded);
@@ -90,7 +95,6 @@ class SplitStaysIT {
             http.post("/v1/reservations", "{\"reservation_id\":\"" + id + "\",\"return_url\":\"http://127.0.0.1/\"}")
                     .expect(202);
         }
-        charge(stays.byCard);
         return stays;
     }
 
@@ -156,8 +160,10 @@ class SplitStaysIT {
         return Await.until(() -> http.post("/v1/reservations", body), got -> got.status() != 202);
     }
 
-    private void charge(String id) {
-        http.post("/sandbox/payments/" + id + "-1/pay", "{\"card\":\"pays\"}").expect(200);
-        Await.until(() -> http.get("/v1/reservations/" + id).at("/status").equals("PAID"));
+    private void charge(List<String> ids) {
+        ids.forEach(id -> http.post("/sandbox/payments/" + id + "-1/pay", "{\"card\":\"pays\"}")
+                .expect(200));
+        ids.forEach(id -> Await.until(
+                () -> http.get("/v1/reservations/" + id).at("/status").equals("PAID")));
     }
 }
