@@ -43,6 +43,8 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
         return new EventCursor(after, Optional.empty())
                 .refusal(now)
+                .or(() -> new EventCursor(after, Optional.empty())
+                        .refusal(state.heritage().ancestry(now)))
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(() -> new Finding.Traced<>(log -> scan(log, own)));
     }
@@ -52,7 +54,9 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
         IntPredicate isSkipped = new EventSelection(Set.of(), Set.of(EventNames.TRANSFER_SUCCEEDED)).skipped();
         Map<Slot, Tally> plain = new HashMap<>();
         List<LoggedEvents.Logged<Wallets>> others = new ArrayList<>();
-        long first = Math.max(after.sequence(newest.partition()), log.until(fromNanos - 1)) + 1;
+        long counted =
+                Math.max(after.sequence(newest.partition()), log.ancestry().publishedAfter());
+        long first = Math.max(counted, log.until(fromNanos - 1)) + 1;
         long next = first;
         while (next <= newest.sequence() && others.size() < ON_LOOP_MAX && next - first < EventScan.SKIPPED_MAX) {
             next = log.readOn(next, ON_LOOP_MAX - others.size(), isSkipped, logged -> {
