@@ -8,6 +8,7 @@ import static io.windlass.features.wallet.holds.LegSamples.release;
 import static io.windlass.features.wallet.holds.LegSamples.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
@@ -30,11 +31,11 @@ import java.util.stream.Stream;
  * kind of request. Outcomes, balances and business events must agree, and the books must add up.
  */
 class PartitionParityProperties {
-    private static final List<String> ACCOUNTS = List.of("bank", "fees", in(1), in(2), in(3), in(4));
+    static final List<String> ACCOUNTS = List.of("bank", "fees", in(1), in(2), in(3), in(4));
     private static final int STEPS = 120;
     private static final Pattern PLACE = Pattern.compile("(position|time|expires_at)=[^,}]*");
 
-    private record Call(String endpoint, Map<String, Object> fields) {}
+    record Call(String endpoint, Map<String, Object> fields) {}
 
     @Seeds(20)
     void aProgramHasTheSameOutcomesOnOnePartitionAndOnFour(long seed) {
@@ -109,7 +110,7 @@ class PartitionParityProperties {
         }
     }
 
-    private static Call next(Random random, List<Call> earlier) {
+    static Call next(Random random, List<Call> earlier) {
         int dice = random.nextInt(100);
         Map<String, Object> old =
                 earlier.isEmpty() ? leg(random, List.of()) : earlier.get(random.nextInt(earlier.size())).fields;
@@ -191,7 +192,7 @@ class PartitionParityProperties {
     }
 
     /** Of several reasons for a refusal, the partitions may find another one first. */
-    private static String outcome(PartitionedWallet wallet, Call call) {
+    static String outcome(PartitionedWallet wallet, Call call) {
         Answer answer = wallet.answer(call.endpoint, call.fields);
         wallet.carryAll();
         if (answer instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.PENDING) {
@@ -203,7 +204,7 @@ class PartitionParityProperties {
         return answer instanceof Answer.Accepted accepted ? accepted.success().name() : JsonText.of(answer);
     }
 
-    private static List<String> told(PartitionedWallet wallet) {
+    static List<String> told(PartitionedWallet wallet) {
         return all(wallet, "GET /v1/events", "events", Map.of("types", "transfer.*,hold.*,account.*")).stream()
                 .map(event -> event.get("type").equals("transfer.rejected")
                         ? "rejected " + ((Map<?, ?>) event.get("data")).get("transaction_id")
@@ -289,19 +290,19 @@ class PartitionParityProperties {
         return new BigDecimal((String) row.get(name));
     }
 
-    private static Map<String, Object> members(Answer answer) {
+    static Map<String, Object> members(Answer answer) {
         return Members.of(assertInstanceOf(Answer.Accepted.class, answer).document());
     }
 
     /** Reads a list in pages that end inside groups. */
-    private static List<Map<?, ?>> all(
-            PartitionedWallet wallet, String endpoint, String list, Map<String, Object> query) {
+    static List<Map<?, ?>> all(PartitionedWallet wallet, String endpoint, String list, Map<String, Object> query) {
         List<Map<?, ?>> rows = new ArrayList<>();
         Map<String, Object> fields = new HashMap<>(query);
         do {
             Map<String, Object> page = members(wallet.answer(endpoint, fields, "limit", "3"));
             assertTrue(((List<?>) page.get(list)).size() <= 3);
             ((List<?>) page.get(list)).forEach(row -> rows.add((Map<?, ?>) row));
+            assertNotEquals(fields.getOrDefault("cursor", ""), page.get("next_cursor"));
             fields.put("cursor", page.get("next_cursor"));
         } while (fields.get("cursor") != null);
         return rows;

@@ -12,7 +12,6 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
@@ -23,12 +22,13 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
+import io.windlass.kernel.feature.contract.SplitRuns;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
-import io.windlass.kernel.table.Tables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,8 +43,9 @@ public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
     private final WalletFeature feature = new WalletFeature();
-    private final CalledGroup<Wallets> group;
-    private final int partitions;
+    private CalledGroup<Wallets> group;
+    private int partitions;
+    private int first = 1;
     private boolean writesDetails = true;
     private int format = Integer.MAX_VALUE;
     private Optional<SharedTable> oldCatalog = Optional.empty();
@@ -152,10 +153,8 @@ public final class PartitionedWallet {
         for (LiveRun<Wallets> run : group.partitions()) {
             assertEquals(0, GroupPart.ROWS.in(run.tables().committed()).count());
             assertEquals(0, HoldClaim.ROWS.in(run.tables().committed()).count());
-            Tables replayed = new Tables(feature.tables());
-            Wallets state = feature.state(replayed.committed());
-            run.log().forEach(entry -> run.event(entry).evolve(state, entry.moment()));
-            assertEquals(run.tables().digest(), replayed.digest());
+            assertEquals(
+                    run.tables().digest(), SplitRuns.replayed(run, partitions).digest());
         }
     }
 
@@ -216,7 +215,7 @@ public final class PartitionedWallet {
     }
 
     private Answer submit(Verb.Intent<Wallets> wanted) {
-        Verb.Intent<Wallets> intent = wanted.in(partitions, 1);
+        Verb.Intent<Wallets> intent = wanted.in(partitions, first);
         int partition = 1 + intent.route().partition(partitions).orElseThrow();
         boolean isOfAccount = intent.command() instanceof OpenAccount || intent.command() instanceof AccountCommand;
         if (intent.spread().isEmpty()
@@ -224,8 +223,7 @@ public final class PartitionedWallet {
                 || !(isOfAccount || writesDetails)) {
             return submit(partition, intent.command());
         }
-        Step<Wallets, Answer> first = intent.spread().get().apply(1).begin(partitions);
-        return Plans.run(first, group, routed -> {
+        return Plans.run(intent.spread().get().apply(first).begin(partitions), group, routed -> {
             Answer answer =
                     routed.command() instanceof ClaimIds && !writesDetails ? FormatFeature.TOO_NEW : submit(routed);
             if (isOfAccount) {
@@ -253,8 +251,8 @@ public final class PartitionedWallet {
     public boolean carry(int from, int to) {
         List<Command<Wallets>> steps = at(from).stepsFor(at(to));
         steps.forEach(step -> submit(to, step));
-        boolean hasMessages =
-                Mail.carry(feature, committed(from), to, note -> submit(from, note), message -> submit(to, message));
+        boolean hasMessages = Mail.carry(
+                feature, committed(from), first + to - 1, note -> submit(from, note), message -> submit(to, message));
         return hasMessages || !steps.isEmpty();
     }
 
@@ -285,6 +283,14 @@ public final class PartitionedWallet {
         }
         due.forEach(command -> submit(partition, command));
         return !due.isEmpty();
+    }
+
+    /** Doubles the partitions. Methods still count them from 1. */
+    public void split() {
+        carryAll();
+        group = SplitRuns.split(group);
+        partitions *= 2;
+        first = Lineage.in(Lineage.generation(first) + 1, first);
     }
 
     /** Lets time pass, with what becomes due. */

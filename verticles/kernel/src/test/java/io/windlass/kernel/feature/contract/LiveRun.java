@@ -82,11 +82,15 @@ public final class LiveRun<S> {
 
     /** Creates a run; with {@code ages}, rows of ageing tables leave memory after each commit. */
     LiveRun(Feature<S> feature, boolean ages, int partition) {
+        this(feature, ages, partition, new Tables(feature.tables()));
+    }
+
+    LiveRun(Feature<S> feature, boolean ages, int partition, Tables tables) {
         this.partition = partition;
         this.ages = ages;
         this.feature = feature;
         this.messages = new Messages<>(feature);
-        this.tables = new Tables(feature.tables());
+        this.tables = tables;
         this.aged = new Aged(tables.ageing());
         this.decided = feature.state(tables.decided());
         this.committed = feature.state(new ReadOnly(tables.committed()));
@@ -340,15 +344,7 @@ public final class LiveRun<S> {
 
     /** Checks that every repeated command gets its first answer; returns the number of files. */
     int recallAll() {
-        List<Entry> all = List.copyOf(log);
-        for (Entry entry : all) {
-            Command<S> command = event(entry).cause(readOnly);
-            boolean hasBegun = entry.answer().startsWith("PENDING");
-            if (command instanceof IdempotentCommand<?> && !hasBegun) {
-                assertEquals(entry.answer(), JsonText.of(submit(command)));
-            }
-        }
-        assertEquals(all.size(), log.size(), "an id has a second outcome");
+        new Recalls<>(this).assertAll();
         return aged.files();
     }
 

@@ -2,10 +2,12 @@ package io.windlass.kernel.feature.contract;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.split.Forks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,6 +39,9 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
                 () -> "a question reads what is not committed: " + sequence);
         run.reads++;
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
+        if (entry.type() == SplitRuns.FOREIGN) {
+            return Optional.empty();
+        }
         Event<S> stored = run.event(entry);
         Event<S> shown = stored.asShown();
         return Optional.of(new Logged<>(
@@ -50,7 +55,9 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
 
     @Override
     public long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
-        if (!isSkipped.test(run.event(run.log().get((int) sequence - 1)).shownType())) {
+        LiveRun.Entry entry = run.log().get((int) sequence - 1);
+        if (entry.type() != SplitRuns.FOREIGN
+                && !isSkipped.test(run.event(entry).shownType())) {
             at(sequence).ifPresent(reader);
         } else {
             run.reads++;
@@ -66,5 +73,10 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
             sequence--;
         }
         return sequence;
+    }
+
+    @Override
+    public Ancestry ancestry() {
+        return new Forks(run.tables().committed()).ancestry(newest.partition());
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Outcome;
+import java.util.List;
 import java.util.Optional;
 
 /** Answers repeated commands from the log of a run. */
@@ -37,5 +38,18 @@ record Recalls<S>(LiveRun<S> run) {
         @SuppressWarnings("unchecked")
         IdempotentCommand<S> recalling = (IdempotentCommand<S>) command;
         return recalling.mismatch(run.decided(), run.event(entry).asShown(), entry.moment());
+    }
+
+    /** Checks that every repeated command gets its first answer. */
+    void assertAll() {
+        List<LiveRun.Entry> all = List.copyOf(run.log());
+        for (LiveRun.Entry entry : all) {
+            Command<S> command = run.event(entry).cause(run.decided());
+            boolean hasBegun = entry.answer().startsWith("PENDING");
+            if (command instanceof IdempotentCommand<?> && !hasBegun) {
+                assertEquals(entry.answer(), JsonText.of(run.submit(command)));
+            }
+        }
+        assertEquals(all.size(), run.log().size(), "an id has a second outcome");
     }
 }

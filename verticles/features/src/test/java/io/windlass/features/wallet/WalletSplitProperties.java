@@ -1,0 +1,167 @@
+package io.windlass.features.wallet;
+
+import static io.windlass.features.wallet.PartitionParityProperties.ACCOUNTS;
+import static io.windlass.features.wallet.PartitionParityProperties.all;
+import static io.windlass.features.wallet.PartitionParityProperties.members;
+import static io.windlass.features.wallet.PartitionParityProperties.outcome;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.features.wallet.PartitionParityProperties.Call;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.kernel.feature.contract.Seeds;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The same random program with two splits and without any. No outcome and no read may tell them apart. */
+class WalletSplitProperties {
+    private static final int STEPS = 50;
+    private static final String ACCOUNT = "GET /v1/accounts/{account_id}";
+    private static final String TRIAL_BALANCE = "GET /v1/audit/trial-balance";
+    private static final Pattern PRESENT = Pattern.compile("\"(position|time|at|cut|stripes)\":(\"[^\"]*\"|[0-9]+)");
+
+    @Seeds(9)
+    void clientsNoticeNoSplit(long seed) {
+        Random random = new Random(seed);
+        int count = 1 + Math.floorMod(seed, 3);
+        PartitionedWallet whole = new PartitionedWallet(count).funded();
+        PartitionedWallet split = new PartitionedWallet(count).funded();
+        whole.open("fees", "system");
+        split.open("fees", "system");
+        split.submit(1, new ArchivalCommand.BeginCheckpoints());
+        List<Call> calls = new ArrayList<>();
+        Map<Call, String> lasting = new LinkedHashMap<>();
+        for (int round = 0; round < 3; round++) {
+            for (int step = 0; step < STEPS; step++) {
+                Call call = referenced(PartitionParityProperties.next(random, calls), step);
+                calls.add(call);
+                String outcome = outcome(whole, call);
+                assertEquals(outcome, outcome(split, call), call::toString);
+                if (outcome.equals("DONE") || outcome.equals("CREATED")) {
+                    lasting.put(call, ask(split, call));
+                }
+                if (step % 20 == 9) {
+                    ofThePast(split).forEach(read -> lasting.put(read, ask(split, read)));
+                }
+            }
+            Map<Call, String> before = present(split, calls);
+            if (round < 2) {
+                split.split();
+                present(split, calls).forEach((read, after) -> assertEquals(before.get(read), after, read::toString));
+            }
+            lasting.forEach((call, first) -> assertEquals(first, ask(split, call), call::toString));
+            split.checkRest();
+            ACCOUNTS.forEach(id -> assertEquals(funds(whole, id), funds(split, id), id));
+        }
+        assertEquals(payments(whole, calls), payments(split, calls));
+    }
+
+    private static Call referenced(Call call, int step) {
+        Map<String, Object> fields = new HashMap<>(call.fields());
+        if (call.endpoint().equals("POST /v1/transfers") || fields.containsKey("description")) {
+            fields.put("reference", "r" + step % 2);
+        }
+        return new Call(call.endpoint(), fields);
+    }
+
+    private static String ask(PartitionedWallet wallet, Call call) {
+        return wallet.call(call.endpoint(), call.fields());
+    }
+
+    private static String funds(PartitionedWallet wallet, String id) {
+        Map<String, Object> account = members(wallet.answer(ACCOUNT, Map.of("account_id", id)));
+        return Stream.of("posted", "held", "incoming")
+                .map(account::get)
+                .toList()
+                .toString();
+    }
+
+    /** Questions about this moment, whose answers never change. */
+    private static List<Call> ofThePast(PartitionedWallet wallet) {
+        String cut = (String) members(wallet.answer(TRIAL_BALANCE, Map.of())).get("cut");
+        List<Call> reads = new ArrayList<>(List.of(
+                new Call(TRIAL_BALANCE, Map.of("cut", cut)),
+                new Call("GET /v1/balances/sum", Map.of("cut", cut)),
+                new Call("POST /v1/balances/query", Map.of("accounts", ACCOUNTS, "cut", List.of(cut.split(",", -1))))));
+        for (String id : ACCOUNTS) {
+            Map<String, Object> account = members(wallet.answer(ACCOUNT, Map.of("account_id", id)));
+            reads.add(new Call(
+                    ACCOUNT + "/explain", Map.of("account_id", id, "at_position", account.get("last_position"))));
+            Object cursor = members(wallet.answer(
+                            ACCOUNT + "/statement", Map.of("account_id", id, "limit", "1", "order", "desc")))
+                    .get("next_cursor");
+            if (cursor != null) {
+                reads.add(new Call(ACCOUNT + "/statement", Map.of("account_id", id, "cursor", cursor, "limit", "3")));
+            }
+        }
+        return reads;
+    }
+
+    /** The answers about the present, less what tells the newest event. */
+    private static Map<Call, String> present(PartitionedWallet wallet, List<Call> calls) {
+        Map<Call, String> answers = new LinkedHashMap<>();
+        Consumer<Call> unplaced =
+                read -> answers.put(read, PRESENT.matcher(ask(wallet, read)).replaceAll(""));
+        BiConsumer<Call, String> list = (read, name) -> answers.put(
+                read, all(wallet, read.endpoint(), name, read.fields()).toString());
+        for (String id : ACCOUNTS) {
+            unplaced.accept(new Call(ACCOUNT, Map.of("account_id", id)));
+            unplaced.accept(new Call(ACCOUNT + "/explain", Map.of("account_id", id)));
+            list.accept(new Call(ACCOUNT + "/statement", Map.of("account_id", id)), "rows");
+        }
+        unplaced.accept(new Call("GET /v1/holds", Map.of()));
+        unplaced.accept(new Call("GET /v1/balances/sum", Map.of()));
+        list.accept(new Call("GET /v1/transfers", Map.of("reference", "r0")), "transfers");
+        calls.stream()
+                .limit(10)
+                .forEach(call -> list.accept(
+                        new Call(
+                                "GET /v1/transfers",
+                                Map.of("transaction_id", call.fields().get("transaction_id"))),
+                        "transfers"));
+        for (Call read : lookUps(calls)) {
+            Call phases = new Call(read.endpoint() + "/phases", read.fields());
+            Stream.of(read, phases).forEach(one -> answers.put(one, ask(wallet, one)));
+        }
+        answers.put(
+                new Call("GET /v1/accounts", Map.of()),
+                all(wallet, "GET /v1/accounts", "accounts", Map.of()).stream()
+                        .map(account -> account.get("account_id") + " " + account.get("posted"))
+                        .sorted()
+                        .toList()
+                        .toString());
+        return answers;
+    }
+
+    /** Each payment under each of its payers. */
+    private static List<Call> lookUps(List<Call> calls) {
+        return calls.stream()
+                .flatMap(call -> (call.fields().get("legs") instanceof List<?> legs ? legs : List.of(call.fields()))
+                        .stream()
+                                .map(leg -> new Call(
+                                        "GET /v1/transfers/{transaction_id}",
+                                        Map.of(
+                                                "transaction_id",
+                                                call.fields().get("transaction_id"),
+                                                "from_account",
+                                                ((Map<?, ?>) leg).get("from_account")))))
+                .distinct()
+                .toList();
+    }
+
+    /** The payments that have moved money, with their reversals. */
+    private static List<String> payments(PartitionedWallet wallet, List<Call> calls) {
+        return lookUps(calls).stream()
+                .map(read -> ask(wallet, read))
+                .filter(answer -> answer.contains("SUCCEEDED"))
+                .map(answer -> PRESENT.matcher(answer).replaceAll(""))
+                .toList();
+    }
+}

@@ -1,0 +1,127 @@
+package io.windlass.features.wallet;
+
+import static io.windlass.features.wallet.PartitionParityProperties.members;
+import static io.windlass.features.wallet.PartitionedWallet.has;
+import static io.windlass.features.wallet.PartitionedWallet.home;
+import static io.windlass.features.wallet.PartitionedWallet.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.rule.CommandId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a random program does not meet in a split. */
+class WalletSplitTest {
+    private final PartitionedWallet wallet = new PartitionedWallet(2).funded();
+
+    /** The lower of the two partitions of four that come from the one without the home of the bank. */
+    private final int away = home("bank") <= 2 ? 3 : 1;
+
+    private ClaimIds claim(String id, int partition) {
+        Id128 bank = Wallets.name(0, "bank");
+        return new ClaimIds(List.of(new IdClaim(bank, CommandId.of(id).value(), bank, partition)));
+    }
+
+    @Test
+    void anUndecidedClaimLetsOneChildPay() {
+        wallet.submit((home("bank") + 1) / 2, claim("t", (away + 1) / 2));
+        wallet.split();
+        // A request has claimed the id for one child, and has not reached it yet.
+        assertInstanceOf(Answer.Accepted.class, wallet.submit(home("bank"), claim("t", 4000 + away)));
+        has(wallet.transfer("t", "bank", in(away + 1), "1.00"), "idempotency-mismatch");
+        String paid = wallet.transfer("t", "bank", in(away), "1.00");
+        has(paid, "SUCCEEDED");
+        wallet.split();
+        assertEquals(paid, wallet.transfer("t", "bank", in(away), "1.00"));
+        has(wallet.transfer("t", "bank", in(away + 1), "1.00"), "idempotency-mismatch");
+        wallet.stands("bank", "-41.00", "0.00", "0.00");
+    }
+
+    @Test
+    void anUndecidedClaimLeavesTheIdToEitherChild() {
+        wallet.submit((home("bank") + 1) / 2, claim("t", (away + 1) / 2));
+        wallet.split();
+        has(wallet.transfer("t", "bank", in(away + 1), "1.00"), "SUCCEEDED");
+        has(wallet.transfer("t", "bank", in(away), "1.00"), "idempotency-mismatch");
+        has(
+                wallet.call(
+                        "GET /v1/transfers/{transaction_id}",
+                        Map.of("transaction_id", "t", "from_account", "bank", "to_account", in(away + 1))),
+                "SUCCEEDED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStripeThatBeginsAnewForgetsWhatTheOldOneHeld(boolean hasCheckpoints) {
+        if (hasCheckpoints) {
+            wallet.submit((away + 1) / 2, new ArchivalCommand.BeginCheckpoints());
+        }
+        wallet.hold("h", in(away), "bank", "3.00");
+        pay("old", in(away));
+        wallet.split();
+        pay("new", in(away + 1));
+        has(wallet.read("bank", "/explain"), "'posted':'-180.00','held':'0.00','incoming':'3.00'");
+        wallet.hold("h", in(away + 1), "bank", "2.00");
+        pay("more", in(away + 1));
+        has(wallet.read("bank", "/explain"), "'posted':'-250.00','held':'0.00','incoming':'5.00'");
+    }
+
+    private void pay(String id, String to) {
+        IntStream.range(0, 70).forEach(i -> wallet.transfer(id + i, "bank", to, "1.00"));
+    }
+
+    @Test
+    void aHoldExpiresOnceAfterItsSidesHaveParted() {
+        wallet.hold("h", in(1), in(2), "3.00", "expires_in", 60L);
+        wallet.split();
+        wallet.stands(in(2), "10.00", "0.00", "3.00");
+        wallet.pass(Duration.ofMinutes(2));
+        wallet.checkRest();
+        wallet.stands(in(1), "10.00", "0.00", "0.00");
+        wallet.stands(in(2), "10.00", "0.00", "0.00");
+    }
+
+    @Test
+    void aStripedAccountIsFrozenAndSweptInAllChildren() {
+        wallet.open("fees", "system");
+        IntStream.rangeClosed(1, 4).forEach(i -> wallet.transfer("fee", in(i), "fees", "1.00"));
+        wallet.act("fees", "freeze", "direction", "credit");
+        wallet.split();
+        IntStream.rangeClosed(1, 4)
+                .forEach(i -> has(wallet.transfer("late", in(i), "fees", "1.00"), "destination-frozen"));
+        has(wallet.act("fees", "unfreeze"), "'stripes':4");
+        has(
+                wallet.call(
+                        "POST /v1/transfers/sweep",
+                        Map.of("transaction_id", "s", "from_account", "fees", "to_account", in(2), "currency", "USD")),
+                "'amount':'4.00'");
+        has(wallet.act("fees", "close"), "CLOSED");
+        wallet.checkRest();
+    }
+
+    @Test
+    void aCursorOfAccountsAndAPositionBeyondAnAncestorAreRefused() {
+        Object cursor =
+                members(wallet.answer("GET /v1/accounts", Map.of("limit", "1"))).get("next_cursor");
+        wallet.split();
+        IntStream.range(0, 9).forEach(i -> wallet.transfer("t" + i, "bank", in(1), "1.00"));
+        String newest = (String) members(wallet.answer("GET /v1/accounts/{account_id}", Map.of("account_id", in(1))))
+                .get("last_position");
+        String beyond = newest.replace("4001:", "1:");
+        has(wallet.call("GET /v1/accounts", Map.of("cursor", cursor)), "invalid-field cursor");
+        has(wallet.read(in(1), "/balance", "at_position", beyond), "unknown-position");
+        has(wallet.call("GET /v1/audit/trial-balance", Map.of("cut", beyond + ",2:2")), "unknown-position");
+    }
+}
