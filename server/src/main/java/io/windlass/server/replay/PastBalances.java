@@ -50,7 +50,7 @@ final class PastBalances {
         Map<Integer, LogReplay> partitions = new TreeMap<>();
         for (LogReplay replay : replays) {
             while (replay.ancestry().ends().size() < generation) {
-                if (!replay.divide()) {
+                if (!replay.split().divide()) {
                     throw new IOException(
                             "the partitions were splitting at that time: name one a second earlier or later");
                 }

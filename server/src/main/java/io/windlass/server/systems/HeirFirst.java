@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Gives a sink the events before a split once, from the heir. Its siblings wait until it has sent them, so the events of
- * one key keep their order.
+ * Gives a sink the events before a split once, from the heir. Its siblings wait until it has sent them, so the
+ * events of one key keep their order.
  */
 record HeirFirst(EventSink sink, NodeService service) implements EventSink {
     private static final long PAUSE_MILLIS = 100;

@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,16 +80,8 @@ class SplitReadersIT {
                 assertSameEvents(positions(now), positions(rows(lists.get(i), 5, "")));
             }
             assertEquals(positions(before.get(0).subList(7, before.get(0).size())), positions(rows(ALL, 7, cursor)));
-            assertEquals(paid, rows(TRANSFERS, 1_000, "").size());
-            assertEquals(paid, rows(TRANSFERS + "&reference=order", 1_000, "").size());
-            assertEquals(paid, volume(""));
-            assertEquals(
-                    paid - 2 * ACCOUNTS,
-                    volume("&after="
-                            + before.get(0)
-                                    .get(before.get(0).size() - 1)
-                                    .path("cut")
-                                    .asText()));
+            assertEveryTransferCountsOnce(
+                    before.get(0).get(before.get(0).size() - 1).path("cut").asText());
             assertEveryCutLeadsToTheRest();
             for (int i = 0; i < queries.size(); i++) {
                 List<String> wanted =
@@ -102,15 +92,7 @@ class SplitReadersIT {
                     assertStreamed(wanted, late);
                 }
             }
-            for (String position : List.of("1:9999", "12001:5")) {
-                page(ALL + "&from=" + position).expect(400).has("/code", "unknown-position");
-            }
-            assertEquals(
-                    List.of("4002"),
-                    positions(rows("/v1/audit/journal?to=4002:" + lastOf(4002), 5, "")).stream()
-                            .map(one -> one.split(":", 2)[0])
-                            .distinct()
-                            .toList());
+            assertOddCutsEnd();
         }
     }
 
@@ -118,16 +100,7 @@ class SplitReadersIT {
     void aWebhookThatLagsGetsEveryEventOnceAndIsRewoundToAnOldPosition() throws IOException {
         List<String> received = new CopyOnWriteArrayList<>();
         AtomicInteger status = new AtomicInteger(410);
-        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        receiver.createContext("/", exchange -> {
-            int answer = status.get();
-            if (answer == 204) {
-                received.add(exchange.getRequestHeaders().getFirst("webhook-id"));
-            }
-            exchange.sendResponseHeaders(answer, -1);
-            exchange.close();
-        });
-        receiver.start();
+        HttpServer receiver = receiver(status, received);
         String hook = "/v1/webhooks/w";
         String wish = "{\"url\":\"http://127.0.0.1:" + receiver.getAddress().getPort()
                 + "/\",\"events\":[\"transfer.succeeded\"]}";
@@ -146,12 +119,8 @@ class SplitReadersIT {
                 Splits.split(http, "money", count);
                 pay();
             }
-            http.get(hook + "/status")
-                    .has(
-                            "/position",
-                            IntStream.range(8001, 8005)
-                                    .mapToObj(child -> child + position.substring(1))
-                                    .collect(Collectors.joining(",")));
+            String children = "8001#,8002#,8003#,8004#".replace("#", position.substring(1));
+            http.get(hook + "/status").has("/position", children);
             status.set(204);
             http.put(hook, wish).expect(200);
             List<String> wanted =
@@ -365,5 +334,37 @@ class SplitReadersIT {
                 .stream()
                 .mapToInt(JsonNode::asInt)
                 .sum();
+    }
+
+    private void assertEveryTransferCountsOnce(String firstCut) {
+        assertEquals(paid, rows(TRANSFERS, 1_000, "").size());
+        assertEquals(paid, rows(TRANSFERS + "&reference=order", 1_000, "").size());
+        assertEquals(paid, volume(""));
+        assertEquals(paid - 2 * ACCOUNTS, volume("&after=" + firstCut));
+    }
+
+    private void assertOddCutsEnd() {
+        for (String position : List.of("1:9999", "12001:5")) {
+            page(ALL + "&from=" + position).expect(400).has("/code", "unknown-position");
+        }
+        List<String> own = positions(rows("/v1/audit/journal?to=4002:" + lastOf(4002), 5, ""));
+        assertEquals(
+                List.of("4002"),
+                own.stream().map(one -> one.split(":", 2)[0]).distinct().toList());
+    }
+
+    /** Answers with {@code status}, and keeps the ids of the messages that it accepts. */
+    private static HttpServer receiver(AtomicInteger status, List<String> received) throws IOException {
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            int answer = status.get();
+            if (answer == 204) {
+                received.add(exchange.getRequestHeaders().getFirst("webhook-id"));
+            }
+            exchange.sendResponseHeaders(answer, -1);
+            exchange.close();
+        });
+        receiver.start();
+        return receiver;
     }
 }

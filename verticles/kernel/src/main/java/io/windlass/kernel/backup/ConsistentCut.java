@@ -6,8 +6,6 @@ import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.channel.Ties;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.format.SplitState;
-import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.events.CommittedFrames;
@@ -22,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Finds the latest events up to a time at which the partitions of a group fit together: no message
@@ -44,7 +41,7 @@ public final class ConsistentCut {
     private final int countersMax;
 
     /** Consecutive frames with the same ties, from a time up to the event {@code last}. */
-    private record Stretch(long fromNanos, Moment last, Ties ties, Ancestry ancestry) {
+    private record Stretch(long fromNanos, Moment last, Ties ties, List<Long> forks) {
         int counters() {
             return 1 + ties.has().size() + ties.needs().size();
         }
@@ -96,17 +93,20 @@ public final class ConsistentCut {
             }
         }
         List<Stretch> ends = histories.stream().map(Deque::getLast).toList();
-        return IntStream.range(0, ends.size()).allMatch(index -> hasBegun(ends, index))
-                ? ends.stream().map(Stretch::last).toList()
-                : List.of();
+        for (int index = 0; index < ends.size(); index++) {
+            if (!hasBegun(ends, index)) {
+                return List.of();
+            }
+        }
+        return ends.stream().map(Stretch::last).toList();
     }
 
     /** A child without an event of its own counts if its sibling proves that it has all those of their parent. */
     private boolean hasBegun(List<Stretch> ends, int index) {
-        if (ends.get(index).ancestry().ends().size() == generation()) {
+        if (ends.get(index).forks().size() == generation()) {
             return true;
         }
-        List<Long> sibling = ends.get(index ^ 1).ancestry().ends();
+        List<Long> sibling = ends.get(index ^ 1).forks();
         return sibling.size() == generation()
                 && sibling.get(generation() - 1) == ends.get(index).last().sequence();
     }
@@ -162,7 +162,7 @@ public final class ConsistentCut {
     }
 
     private boolean isDeciding(LogReplay replay) {
-        return replay.ancestry().ends().size() == generation() && replay.isIn(SplitState.Stage.DECIDED);
+        return replay.ancestry().ends().size() == generation() && replay.split().isDecided();
     }
 
     private void note(Deque<Stretch> history, LogReplay replay) {
@@ -173,7 +173,8 @@ public final class ConsistentCut {
         features.forEach(feature -> tie(replay, feature, ties));
         boolean isSame = !history.isEmpty() && history.getLast().ties().equals(ties);
         long from = isSame ? history.removeLast().fromNanos() : replay.newest().timeNanos();
-        Stretch newest = new Stretch(from, replay.newest(), ties, replay.ancestry());
+        Stretch newest =
+                new Stretch(from, replay.newest(), ties, replay.ancestry().ends());
         while (!history.isEmpty() && history.size() * newest.counters() >= countersMax) {
             history.removeFirst();
         }

@@ -15,7 +15,6 @@ import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +145,7 @@ public final class EventPage implements Plan<Wallets> {
                         .thenComparing(part -> part.writer(before)))
                 .map(part -> Lineage.generation(part.writer(before)))
                 .orElseThrow();
-        Collection<Part> parts = byWriter(found, before, generation);
+        List<Part> parts = byWriter(found, before, generation);
         List<Placed> all = inOrder(parts);
         int room = limit - page.size();
         EventCut cut = before.handedTo(found.stream()
@@ -175,7 +174,7 @@ public final class EventPage implements Plan<Wallets> {
     }
 
     /** Joins what the descendants of each partition of a generation have found of its events. */
-    private static Collection<Part> byWriter(List<Part> found, EventCut before, int generation) {
+    private static List<Part> byWriter(List<Part> found, EventCut before, int generation) {
         Map<Integer, Part> parts = new TreeMap<>();
         for (Part part : found.stream()
                 .sorted(Comparator.comparing(one -> one.isOver(before)))
@@ -191,7 +190,7 @@ public final class EventPage implements Plan<Wallets> {
                 parts.put(writer, new Part(writer, rows, next, part.end(), List.of()));
             }
         }
-        return parts.values();
+        return List.copyOf(parts.values());
     }
 
     private static boolean hasMore(EventCut cut, EventCut end) {
@@ -199,7 +198,7 @@ public final class EventPage implements Plan<Wallets> {
     }
 
     /** Merges the rows by time, keeping each partition's log order. */
-    private static List<Placed> inOrder(Collection<Part> parts) {
+    private static List<Placed> inOrder(List<Part> parts) {
         return parts.stream()
                 .flatMap(part -> part.rows().stream())
                 .sorted(Comparator.comparingLong((Placed row) -> row.moment().timeNanos())

@@ -3,10 +3,7 @@ package io.windlass.kernel.partition.events;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.lineage.Ancestry;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Consensus;
@@ -123,23 +120,9 @@ public final class LogReplay {
         return new Moment(codec.writer(newest.partition()), newest.sequence(), newest.timeNanos());
     }
 
-    /** Whether the newest event leaves a split in this stage. */
-    public boolean isIn(SplitState.Stage stage) {
-        return codec.formats()
-                .filter(hosted -> hosted.committed().split().stage() == stage)
-                .isPresent();
-    }
-
-    /** Divides the rows as the next event of a child will; false unless they are paused and drained. */
-    public boolean divide() {
-        if (!hosts.isPaused() || !hosts.areDrained()) {
-            return false;
-        }
-        int child = Lineage.in(hosts.generation() + 1, newest.partition());
-        SplitState.divided(child)
-                .evolve(committed(FormatFeature.ONLY), new Moment(child, newest.sequence() + 1, newest.timeNanos()));
-        tables.settled();
-        return true;
+    /** The part of the rows in a split. */
+    public ReplayedSplit split() {
+        return new ReplayedSplit(hosts, newest);
     }
 
     /** The number of events that were applied. */
