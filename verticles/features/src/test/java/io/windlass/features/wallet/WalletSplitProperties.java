@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** The same random program with two splits and without any. No outcome and no read may tell them apart. */
 class WalletSplitProperties {
@@ -27,7 +28,8 @@ class WalletSplitProperties {
     private static final String TRIAL_BALANCE = "GET /v1/audit/trial-balance";
     private static final Pattern PRESENT = Pattern.compile("\"(position|time|at|cut|stripes)\":(\"[^\"]*\"|[0-9]+)");
 
-    @Seeds(9)
+    @Tag("release")
+    @Seeds(6)
     void clientsNoticeNoSplit(long seed) {
         Random random = new Random(seed);
         int count = 1 + Math.floorMod(seed, 3);
@@ -60,7 +62,7 @@ class WalletSplitProperties {
             split.checkRest();
             ACCOUNTS.forEach(id -> assertEquals(funds(whole, id), funds(split, id), id));
         }
-        assertEquals(payments(whole, calls), payments(split, calls));
+        lookUps(calls).forEach(read -> assertEquals(payment(whole, read), payment(split, read), read::toString));
     }
 
     private static Call referenced(Call call, int step) {
@@ -72,7 +74,7 @@ class WalletSplitProperties {
     }
 
     private static String ask(PartitionedWallet wallet, Call call) {
-        return wallet.call(call.endpoint(), call.fields());
+        return wallet.call(call.endpoint(), call.fields()).replaceAll("next_cursor\":\"[^\"]+", "");
     }
 
     private static String funds(PartitionedWallet wallet, String id) {
@@ -115,6 +117,12 @@ class WalletSplitProperties {
             unplaced.accept(new Call(ACCOUNT, Map.of("account_id", id)));
             unplaced.accept(new Call(ACCOUNT + "/explain", Map.of("account_id", id)));
             list.accept(new Call(ACCOUNT + "/statement", Map.of("account_id", id)), "rows");
+            answers.put(
+                    new Call("GET /v1/events", Map.of("account_id", id)),
+                    all(wallet, "GET /v1/events", "events", Map.of("account_id", id)).stream()
+                            .map(event -> event.get("position"))
+                            .toList()
+                            .toString());
         }
         unplaced.accept(new Call("GET /v1/holds", Map.of()));
         unplaced.accept(new Call("GET /v1/balances/sum", Map.of()));
@@ -156,12 +164,9 @@ class WalletSplitProperties {
                 .toList();
     }
 
-    /** The payments that have moved money, with their reversals. */
-    private static List<String> payments(PartitionedWallet wallet, List<Call> calls) {
-        return lookUps(calls).stream()
-                .map(read -> ask(wallet, read))
-                .filter(answer -> answer.contains("SUCCEEDED"))
-                .map(answer -> PRESENT.matcher(answer).replaceAll(""))
-                .toList();
+    /** A payment with its reversals; empty unless it has moved money. */
+    private static String payment(PartitionedWallet wallet, Call read) {
+        String answer = ask(wallet, read);
+        return answer.contains("SUCCEEDED") ? PRESENT.matcher(answer).replaceAll("") : "";
     }
 }

@@ -141,7 +141,7 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
         IntPredicate isSkipped = form.skipped();
         AccountTrail.Stop stop = last;
         for (int count = 0; count < limit; count++) {
-            if (!isSkipped.test(stop.logged().event().type())) {
+            if (!stop.isFork() && !isSkipped.test(stop.logged().event().type())) {
                 found.add(stop.logged());
             }
             if (stop.step().previous() <= after) {

@@ -137,7 +137,9 @@ final class IdMatches<T> {
         Optional<Match<T>> match(Event<Wallets> event, Wallets state, Moment moment) {
             if (event instanceof TransferEvent transfer && (!transfer.isGroup() || !readsLegs)) {
                 boolean isWanted = transfer.isGroup()
-                        || to.map(transfer.transfer(state).to().text()::equals).orElse(true);
+                        || (transfer.transfer(state).from().name().equals(payer)
+                                && to.map(transfer.transfer(state).to().text()::equals)
+                                        .orElse(true));
                 return isWanted && isShownHere(transfer.transfer(state), !transfer.isGroup(), state, moment)
                         ? Optional.of(new Match<>(
                                 transfer.hasMoved(),
