@@ -37,7 +37,7 @@ final class BatchPath<S> {
     private final RequestReader item;
     private final BatchReader reader;
     private final BatchResults results;
-    private final BatchContext around = new BatchContext(Caller.node(0), List.of(), Optional.empty());
+    private final BatchContext around = new BatchContext(Caller.node(0), List.of(), Optional.empty(), Optional.empty());
     private int unusualCount;
     private int packedCount;
 

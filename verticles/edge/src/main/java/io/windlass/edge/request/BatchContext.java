@@ -7,6 +7,8 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * The shared context of a batch's items.
@@ -14,8 +16,10 @@ import java.util.Optional;
  * @param caller the sender of the batch
  * @param path the path parameters, in order
  * @param item the right that each item needs, unless the caller has it for all of them
+ * @param ids makes the id of the next item that has none; empty without an {@code Idempotency-Key}
  */
-public record BatchContext(Caller caller, List<String> path, Optional<Permission> item) {
+public record BatchContext(
+        Caller caller, List<String> path, Optional<Permission> item, Optional<Supplier<String>> ids) {
     /** Refuses an item that the caller has no right to. */
     Read<Request> allowed(Request request) {
         Optional<String> refusal =
@@ -26,6 +30,18 @@ public record BatchContext(Caller caller, List<String> path, Optional<Permission
     /** The context of a caller whose items need {@code permission}. */
     public static BatchContext of(Caller caller, List<String> path, Permission permission) {
         return new BatchContext(
-                caller, path, Optional.of(permission).filter(item -> !item.allowsAll(caller.principal())));
+                caller,
+                path,
+                Optional.of(permission).filter(item -> !item.allowsAll(caller.principal())),
+                Optional.empty());
+    }
+
+    /** The same with an {@code Idempotency-Key}. A retry of the batch gets the same ids. */
+    public BatchContext keyed(String header) {
+        String key = RequestReader.unquoted(header);
+        AtomicInteger count = new AtomicInteger();
+        return key.isEmpty()
+                ? this
+                : new BatchContext(caller, path, item, Optional.of(() -> key + "~" + count.incrementAndGet()));
     }
 }

@@ -16,6 +16,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,8 @@ public record HttpBatchHandler<S>(
             exchange.collect(Optional.of(Problem.OVERLOADED));
             return;
         }
-        BatchContext context = BatchContext.of(entry.caller(), path, permission);
+        BatchContext context = BatchContext.of(entry.caller(), path, permission)
+                .keyed(Objects.requireNonNullElse(request.getHeader("Idempotency-Key"), ""));
         if (!MediaTypes.isLines(request)) {
             exchange.begin(context);
             return;

@@ -74,6 +74,11 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
             String same = "Supplies " + endpoint.id().get().name() + "; if both are sent, they must match.";
             header(operation, "Idempotency-Key", same).put("type", "string");
         }
+        if (endpoint.verb() instanceof Verb.Batch<?> batch && batch.item().id().isPresent()) {
+            String each = "Supplies " + batch.item().id().get().name()
+                    + " for the items without one: KEY~1, KEY~2 and so on.";
+            header(operation, "Idempotency-Key", each).put("type", "string");
+        }
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
             String tags = "Alternative to if_match: the ETag that the document must still have.";
             header(operation, "If-Match", tags).put("type", "string");
