@@ -17,6 +17,7 @@ import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.Share;
@@ -57,6 +58,7 @@ final class ContractScripts {
             refundSales(run);
             captureInAGroup(run);
             deferATry(called);
+            called.live().submit(new VersionGaps.SkipVersions(1));
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
             return run;
         }

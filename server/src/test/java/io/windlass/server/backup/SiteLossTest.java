@@ -10,6 +10,7 @@ import io.windlass.edge.disk.FileView;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.server.LocalNode;
 import io.windlass.server.cli.VerbRun;
+import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import java.io.IOException;
@@ -20,7 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -244,5 +248,98 @@ class SiteLossTest {
 
     private String at(String name) {
         return place.resolve(name).toString();
+    }
+
+    @Test
+    void noVersionOfALostHistoryMatchesAgain() throws IOException {
+        List<String> accounts = List.of("c0", "striped", "late");
+        Set<String> lost = new HashSet<>();
+        try (LocalNode node = new LocalNode(place.resolve("data"), THREE)) {
+            Client http = new Books(node.client()).open().http();
+            http.put("/v1/accounts/striped", Bodies.account("external"))
+                    .expect(201)
+                    .has("/stripes", "3");
+            backUp();
+            lost.addAll(change(http, accounts));
+        }
+        for (String name : List.of("once", "twice")) {
+            try (LocalNode node = new LocalNode(restore(name), THREE)) {
+                Client http = node.client();
+                String past = "/v1/accounts/c0/balance?at_position="
+                        + http.get("/v1/accounts/c0").has("/version", "1").at("/last_position");
+                List<String> fresh = change(http, accounts);
+                for (String seen : lost) {
+                    String[] parts = seen.split(" ", 2);
+                    describe(http, parts[0], "stale", parts[1]).expect(409).has("/code", "version-mismatch");
+                }
+                fresh.forEach(seen -> assertTrue(lost.add(seen), seen));
+                http.get(past).has("/version", "1");
+                new Books(http).pay(1, 2, 1);
+                assertEquals(1, new Books(http).settled());
+                Got now = http.get("/v1/accounts/c1");
+                http.get("/v1/accounts/c1/balance?at_position=" + now.at("/last_position"))
+                        .has("/version", now.at("/version"))
+                        .has("/posted", "1.00");
+                http.get("/v1/accounts/c1/balance").has("/version", now.at("/version"));
+                assertTrue(
+                        http.get("/v1/accounts/c1/statement").expect(200).body().contains("t-1"));
+            }
+            VerbRun.of("replay", "--data", at(name), "--diff").done();
+        }
+    }
+
+    /** Opens the account {@code late}, changes each account twice, and returns their names with each new version. */
+    private static List<String> change(Client http, List<String> accounts) {
+        List<String> seen = new ArrayList<>();
+        seen.add("late "
+                + http.put("/v1/accounts/late", Bodies.account("customer"))
+                        .expect(201)
+                        .at("/version"));
+        for (String account : accounts) {
+            for (String value : List.of("a", "b")) {
+                String before = http.get("/v1/accounts/" + account).at("/version");
+                seen.add(account + " "
+                        + describe(http, account, value, before).expect(200).at("/version"));
+            }
+        }
+        return seen;
+    }
+
+    private static Got describe(Client http, String account, String value, String version) {
+        return http.post(
+                "/v1/accounts/" + account + "/metadata",
+                "{\"metadata\":{\"n\":\"%s\"},\"if_version\":%s}".formatted(value, version));
+    }
+
+    /** The backup has one partition of the topic {@code old}; the partitions of a topic lie in two logs. */
+    @Test
+    void aReaderMissesNothingInPartitionsThatTheBackupLacks() throws IOException {
+        try (LocalNode node = new LocalNode(place.resolve("data"), THREE)) {
+            Await.until(() -> node.client().put("/v1/topics/old", "{}").status() < 300);
+            backUp();
+        }
+        Map<String, Long> next = new HashMap<>();
+        for (String name : List.of("data", "once", "twice")) {
+            try (LocalNode node = new LocalNode(name.equals("data") ? place.resolve(name) : restore(name), THREE)) {
+                Client http = node.client();
+                for (String topic : List.of("/v1/topics/old", "/v1/topics/new")) {
+                    http.put(topic, "{\"partitions\":3}")
+                            .expect(topic.endsWith("new") ? 201 : 200)
+                            .has("/partitions", "3");
+                    for (int lane = 0; lane < 3; lane++) {
+                        String message = "{\"messages\":[{\"value\":\"%s\",\"partition\":%d}]}".formatted(name, lane);
+                        http.post(topic + "/messages", message);
+                        String read = topic + "/partitions/" + lane + "/messages?offset=";
+                        Got page = http.get(read + next.getOrDefault(read, 0L)).has("/messages/0/value", name);
+                        next.put(read, Long.parseLong(page.at("/messages/0/offset")) + 1);
+                    }
+                }
+                String lanes = "/v1/topics/old/partitions";
+                String end = http.get(lanes).at("/partitions/0/end_offset");
+                http.put("/v1/topics/old", "{\"max_deliveries\":7}").expect(200);
+                http.get(lanes).has("/partitions/0/end_offset", end);
+            }
+            VerbRun.of("replay", "--data", at(name), "--diff").done();
+        }
     }
 }

@@ -30,6 +30,7 @@ import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -69,6 +70,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
@@ -108,6 +110,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
                             ClaimIds.class,
                             ArchivalCommand.class,
                             NameAccounts.class,
+                            VersionGaps.SkipVersions.class,
                             TakeRun.class,
                             AwaitFormat.class)
                             .stream(),
@@ -116,10 +119,27 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
                     EventTypes.ALL,
                     RunTransfers.events(),
-                    MessageTypes.<Event<Wallets>>of(ArchivalEvent.class, DeferredTry.TryDeferred.class),
+                    MessageTypes.<Event<Wallets>>of(
+                            ArchivalEvent.class, DeferredTry.TryDeferred.class, VersionGaps.VersionsSkipped.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();
+
+    private final IntSupplier incarnation;
+
+    /** The wallet of a cluster that was never restored. */
+    public WalletFeature() {
+        this(() -> 0);
+    }
+
+    private WalletFeature(IntSupplier incarnation) {
+        this.incarnation = incarnation;
+    }
+
+    @Override
+    public WalletFeature in(IntSupplier cluster) {
+        return new WalletFeature(cluster);
+    }
 
     @Override
     public String name() {
@@ -236,9 +256,12 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
 
     @Override
     public List<Command<Wallets>> genesis(Wallets committed) {
-        return committed.registry().edition() == 0
-                ? List.of(new CurrencyCommand.AdoptEdition(Iso4217.NEWEST))
-                : List.of();
+        List<Command<Wallets>> commands = new ArrayList<>();
+        if (committed.registry().edition() == 0) {
+            commands.add(new CurrencyCommand.AdoptEdition(Iso4217.NEWEST));
+        }
+        committed.versionGaps().due(incarnation.getAsInt()).ifPresent(commands::add);
+        return commands;
     }
 
     /** Returns the commands that release expired holds and locks, resume tries, and move rows to files. */
@@ -252,6 +275,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
         Holds.of(committed).over(deadlines, DUE_MAX).forEach(hold -> due.add(new ExpireHold(hold.id())));
         DeferredTry.due(committed, deadlines, due::add);
         ArchivalCommand.due(committed).forEach(due::add);
+        committed.versionGaps().due(incarnation.getAsInt()).ifPresent(due::add);
         return due;
     }
 

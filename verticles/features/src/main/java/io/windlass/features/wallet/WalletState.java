@@ -19,6 +19,7 @@ import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.TransferReserved;
@@ -64,7 +65,8 @@ public final class WalletState extends Wallets implements TryEvent.Deferrals {
                     Crossings.CHANNELS.all(),
                     Stripes.TABLES,
                     List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN, LISTS, Checkpoints.HEADS),
-                    List.of(Crossings.RUNS, Decision.ROWS, StripeLock.ROWS, HoldRemark.ROWS, DeferredTry.ROWS))
+                    List.of(Crossings.RUNS, Decision.ROWS, StripeLock.ROWS, HoldRemark.ROWS, DeferredTry.ROWS),
+                    List.of(VersionGaps.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 

@@ -12,6 +12,7 @@ import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Creates a topic or changes its settings.
@@ -38,10 +39,11 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<ConfiguredTopic> before = ConfiguredTopic.find(state, change.id());
-        return change.over(before, Outcome::answered, after -> decide(state, before, after));
+        return change.over(before, Outcome::answered, after -> decide(state, before, after, moment));
     }
 
-    private Outcome<Topics> decide(Topics state, Optional<ConfiguredTopic> before, ConfiguredTopic after) {
+    private Outcome<Topics> decide(
+            Topics state, Optional<ConfiguredTopic> before, ConfiguredTopic after, Moment moment) {
         if (before.filter(after::equals).isPresent()) {
             return Outcome.answered(Answer.done(after));
         }
@@ -54,7 +56,8 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
         }
         int number =
                 before.isEmpty() ? state.next(Counter.TOPICS) : after.topic().number();
-        return Outcome.logged(new TopicConfigured(
-                this, number, after.topic().terms(), after.settings().config(), before.isEmpty()));
+        TopicConfigured event = new TopicConfigured(
+                this, number, after.topic().terms(), after.settings().config(), before.isEmpty());
+        return SkipOffsets.after(event, Stream.of(change.id()), state, moment);
     }
 }

@@ -19,7 +19,14 @@ import java.util.List;
 public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return missing(state).isEmpty() ? UNCHANGED : Outcome.logged(new TopicsCopied(this));
+        List<Spreads.Change> missing = missing(state);
+        return missing.isEmpty()
+                ? UNCHANGED
+                : SkipOffsets.after(
+                        new TopicsCopied(this),
+                        missing.stream().map(Spreads.Change::id).distinct(),
+                        state,
+                        moment);
     }
 
     List<Spreads.Change> missing(Topics state) {

@@ -42,7 +42,9 @@ public sealed interface AccountCommand extends WalletCommand {
             return WalletCommand.refused(WalletRejection.ACCOUNT_NOT_FOUND);
         }
         WalletAccount account = found.get();
-        long version = account.standing().version();
+        long version = state.versionGaps()
+                .shown(account.standing(), account.lastSequence())
+                .version();
         if (target().ifVersion != ANY_VERSION && target().ifVersion != version) {
             Document members = out -> out.number("version", version);
             return WalletCommand.refused(WalletRejection.VERSION_MISMATCH, members);

@@ -34,7 +34,7 @@ public sealed interface AccountEvent extends WalletEvent {
         @Override
         default Answer answer(Wallets state, Moment moment) {
             AccountProfile profile = state.account(change().handle()).profile();
-            return Answer.done(AccountDocument.of(state, profile, change().after(), moment.position()));
+            return Answer.done(AccountDocument.of(state, profile, change().after(), moment.sequence(), moment));
         }
     }
 
@@ -63,7 +63,7 @@ public sealed interface AccountEvent extends WalletEvent {
                     opening.accountId(),
                     profile(moment, 0, 0),
                     state.currency(opening.currency()),
-                    Balances.opened(opening.overdraftLimit()),
+                    state.versionGaps().shown(Balances.opened(opening.overdraftLimit()), moment.sequence()),
                     opening.metadata(),
                     moment.position()));
         }

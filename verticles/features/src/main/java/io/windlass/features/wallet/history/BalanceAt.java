@@ -84,7 +84,8 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
 
     /** Renders past balances in the same format as current ones. */
     public static Document balance(Found found, Wallets state) {
-        return WalletDocuments.balance(state, found.account.profile(), found.standing, found.cut);
+        return WalletDocuments.balance(
+                state, found.account.profile(), found.standing, found.stop.sequence(), found.cut);
     }
 
     /** Renders the balances with the event that produced them. */

@@ -72,7 +72,7 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
             PastTransit transit = new PastTransit(tenant, state, now);
             if (cut.isEmpty()) {
                 Map<String, StripeSum> balances = new HashMap<>();
-                here.forEach((id, account) -> balances.put(id, StripeSum.of(account, account.standing(), now, state)));
+                here.forEach((id, account) -> balances.put(id, StripeSum.of(account, now, state)));
                 return keep(own, now, balances, transit);
             }
             if (here.isEmpty() && !cut.get().covers(now.partition())) {
@@ -116,7 +116,12 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                         Map<String, StripeSum> balances = new HashMap<>();
                         found.forEach(past -> balances.put(
                                 state.idOf(past.account().profile()),
-                                StripeSum.of(past.account(), past.standing(), then, state)));
+                                StripeSum.of(
+                                        past.account(),
+                                        past.standing(),
+                                        past.stop().sequence(),
+                                        then,
+                                        state)));
                         return keep(own, then, balances, transit);
                     });
         }

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.List;
@@ -19,13 +20,28 @@ import java.util.stream.Stream;
  *
  * @param stripes at least one
  * @param moment the newest of the moments at which they were read
+ * @param skipped the highest of their {@link VersionGaps}
  */
-public record StripeSum(String accountId, Currency currency, List<Balances> stripes, Moment moment)
-        implements Document {
+public record StripeSum(
+        String accountId,
+        Currency currency,
+        List<Balances> stripes,
+        Moment moment,
+        @Since(4) long skipped) implements Document {
     /** The sum of one stripe, or of an account that has none. */
-    static StripeSum of(WalletAccount account, Balances standing, Moment moment, Wallets state) {
+    static StripeSum of(WalletAccount account, Moment moment, Wallets state) {
+        return of(account, account.standing(), account.lastSequence(), moment, state);
+    }
+
+    /** The same for the balances that the event at {@code sequence} has left. */
+    static StripeSum of(WalletAccount account, Balances standing, long sequence, Moment moment, Wallets state) {
         AccountProfile profile = account.profile();
-        return new StripeSum(state.idOf(profile), state.currency(profile.currency()), List.of(standing), moment);
+        return new StripeSum(
+                state.idOf(profile),
+                state.currency(profile.currency()),
+                List.of(standing),
+                moment,
+                state.versionGaps().skipped(sequence));
     }
 
     StripeSum plus(StripeSum other) {
@@ -33,12 +49,13 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
                 accountId,
                 currency,
                 Stream.concat(stripes.stream(), other.stripes.stream()).toList(),
-                other.moment.timeNanos() > moment.timeNanos() ? other.moment : moment);
+                other.moment.timeNanos() > moment.timeNanos() ? other.moment : moment,
+                Math.max(skipped, other.skipped));
     }
 
     /** The events of all stripes; the opening counts once. */
     public long version() {
-        return sum(Balances::version).longValue() - stripes.size() + 1;
+        return sum(Balances::version).longValue() - stripes.size() + 1 + skipped;
     }
 
     public boolean isEmpty() {

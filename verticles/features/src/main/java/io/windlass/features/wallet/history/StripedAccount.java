@@ -61,7 +61,7 @@ public final class StripedAccount {
         private static Part part(WalletAccount account, Wallets state, Moment now) {
             Id128 name = account.profile().name();
             return new Part(
-                    StripeSum.of(account, account.standing(), now, state),
+                    StripeSum.of(account, now, state),
                     state.stripes().find(name),
                     state.stripes().isAway(name, now)
                             ? Optional.empty()

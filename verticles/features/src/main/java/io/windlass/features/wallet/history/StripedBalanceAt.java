@@ -94,7 +94,8 @@ public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment
         }
 
         private Part part(BalanceAt.Found found, Wallets state) {
-            StripeSum sum = StripeSum.of(found.account(), found.standing(), found.cut(), state);
+            StripeSum sum =
+                    StripeSum.of(found.account(), found.standing(), found.stop().sequence(), found.cut(), state);
             StatementRow row = StatementRow.of(found.stop(), found.earlier());
             return new Part(
                     sum,

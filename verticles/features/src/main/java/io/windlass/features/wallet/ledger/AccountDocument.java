@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /**
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param accountId its id
  * @param profile the immutable fields
  * @param currency its currency
- * @param standing the state and balances
+ * @param standing the state and balances, with the version that clients see
  * @param metadata client-defined strings
  * @param lastPosition the position of its latest event
  */
@@ -48,15 +49,16 @@ public record AccountDocument(
             Optional<Long> stripes)
             implements RecordDocument {}
 
-    /** The account with {@code standing}, which the event at {@code position} has left. */
-    public static AccountDocument of(Wallets state, AccountProfile profile, Balances standing, String position) {
+    /** The account with {@code standing}, which the event at {@code sequence} has left. */
+    public static AccountDocument of(
+            Wallets state, AccountProfile profile, Balances standing, long sequence, Moment now) {
         return new AccountDocument(
                 state.idOf(profile),
                 profile,
                 state.currency(profile.currency()),
-                standing,
+                state.versionGaps().shown(standing, sequence),
                 state.metadataOf(profile),
-                position);
+                now.position(sequence));
     }
 
     @Override

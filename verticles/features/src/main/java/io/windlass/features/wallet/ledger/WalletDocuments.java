@@ -26,19 +26,21 @@ public final class WalletDocuments {
     private WalletDocuments() {}
 
     public static AccountDocument account(Wallets state, WalletAccount account, Moment now) {
-        return AccountDocument.of(state, account.profile(), account.standing(), now.position(account.lastSequence()));
+        return AccountDocument.of(state, account.profile(), account.standing(), account.lastSequence(), now);
     }
 
     public static Document balance(Wallets state, WalletAccount account, Moment now) {
-        return balance(state, account.profile(), account.standing(), now);
+        return balance(state, account.profile(), account.standing(), account.lastSequence(), now);
     }
 
-    /** Renders the balances that an account had at {@code moment}. */
-    public static Document balance(Wallets state, AccountProfile account, Balances standing, Moment moment) {
+    /** Renders the balances that an account had at {@code moment}, since the event at {@code sequence}. */
+    public static Document balance(
+            Wallets state, AccountProfile account, Balances standing, long sequence, Moment moment) {
+        Balances shown = state.versionGaps().shown(standing, sequence);
         String accountId = state.idOf(account);
         Currency currency = state.currency(account.currency());
         return out -> new Described.Balance(
-                        accountId, currency.code(), new Described.Funds(currency, standing), new Described.At(moment))
+                        accountId, currency.code(), new Described.Funds(currency, shown), new Described.At(moment))
                 .write(out);
     }
 

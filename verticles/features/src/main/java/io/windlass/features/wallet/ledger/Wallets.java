@@ -55,6 +55,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     private final Reversals reversals;
     private final AgeingLists lists;
     private final Checkpoints checkpoints;
+    private final VersionGaps versionGaps;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
     private final LocalTransfer local = new LocalTransfer(this);
@@ -71,6 +72,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         this.checkpoints = new Checkpoints(source, lists);
         this.crossings = new Crossings(source, checkpoints);
         this.stripes = new Stripes(source);
+        this.versionGaps = new VersionGaps(source);
         this.reversals = new Reversals(source, lists);
     }
 
@@ -116,6 +118,10 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     public Checkpoints checkpoints() {
         return checkpoints;
+    }
+
+    public VersionGaps versionGaps() {
+        return versionGaps;
     }
 
     /** The reversed amounts of transfers. */

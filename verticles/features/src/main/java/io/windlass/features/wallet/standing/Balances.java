@@ -57,4 +57,9 @@ public record Balances(AccountState state, long overdraftLimit, long posted, lon
     public Balances nextPosted(long newPosted) {
         return new Balances(state, overdraftLimit, newPosted, held, incoming, version + 1);
     }
+
+    /** The same balances with a version that is higher by {@code versions}. */
+    public Balances skipping(long versions) {
+        return new Balances(state, overdraftLimit, posted, held, incoming, version + versions);
+    }
 }
