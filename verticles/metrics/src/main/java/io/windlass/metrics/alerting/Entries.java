@@ -124,9 +124,6 @@ public final class Entries {
      * It must not wait. Its changes hold on this node at once, and {@link #flush} logs them.
      */
     <T> T update(int tenant, Function<AlertState, T> work) {
-        if (duty.isAlone()) {
-            copy(tenant).actsAlone();
-        }
         return copy(tenant).update(work);
     }
 
@@ -149,11 +146,7 @@ public final class Entries {
         boolean hasMore = true;
         for (int i = 0; hasMore && i < COMMANDS_MAX; i++) {
             hasMore = exclusively(tenant, () -> {
-                if (duty.isAlone()) {
-                    return false;
-                }
-                copy(tenant).rejoin(System.currentTimeMillis());
-                if (!copy(tenant).isAhead()) {
+                if (!copy(tenant).isAhead() || duty.isAlone()) {
                     return false;
                 }
                 long version = version(tenant);

@@ -2,7 +2,6 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,6 @@ final class WorkingCopy {
 
     /** The last command, whose texts are no news when the log shows them. */
     private List<Change> offered = List.of();
-
-    private boolean hasActedAlone;
 
     /** Takes the entries of the log, and returns them with the changes of this node. */
     synchronized Snapshot learn(Snapshot newest) {
@@ -47,47 +44,6 @@ final class WorkingCopy {
         T result = work.apply(board);
         keep(board.changes());
         return result;
-    }
-
-    /** Notes that the node acts alone; see {@link #rejoin}. */
-    synchronized void actsAlone() {
-        hasActedAlone = true;
-    }
-
-    /**
-     * Makes the alerts pending again that fired while the node acted alone, unless a destination has received them.
-     * The node may have been cut off from its targets, so the next evaluation of the leader fires or drops them.
-     */
-    synchronized void rejoin(long now) {
-        if (hasActedAlone) {
-            hasActedAlone = false;
-            update(state -> {
-                withhold(state, now);
-                return state;
-            });
-        }
-    }
-
-    private void withhold(AlertState state, long now) {
-        Map<String, Alert> known = new AlertState(logged).alerts;
-        Map<String, Boolean> isReceived = new HashMap<>();
-        for (NotifiedGroup group : new NotificationLog(state).groups.values()) {
-            for (NotifiedGroup.Receipt receipt : group.receipts().values()) {
-                receipt.firing().forEach(key -> isReceived.merge(key, !receipt.isUnsure(), Boolean::logicalOr));
-            }
-        }
-        for (Alert alert : List.copyOf(state.alerts.values())) {
-            String identity = SentAlert.identity(alert);
-            boolean isLogged =
-                    known.containsKey(alert.key()) && known.get(alert.key()).firing();
-            if (alert.isOfRule() && alert.firing() && !isLogged && !isReceived.getOrDefault(identity, false)) {
-                // An attempt without an outcome may have opened an incident, which needs an end.
-                state.note(
-                        isReceived.containsKey(identity)
-                                ? alert.with(Alert.State.PENDING, alert.firedAt(), 0, now)
-                                : alert.with(Alert.State.PENDING, 0, 0, 0));
-            }
-        }
     }
 
     synchronized void keep(List<Change> changes) {

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -353,5 +354,47 @@ class DeliveriesTest {
         assertEquals(
                 "v1," + Base64.getEncoder().encodeToString(mac.doFinal(signed.getBytes(StandardCharsets.UTF_8))),
                 call.headers().get("webhook-signature"));
+    }
+
+    /** A rule fires on a node that acts alone and reaches no receiver; then another node leads. */
+    private void fireAloneAndHandOver() {
+        node.isLeaderless = true;
+        node.millis = Duty.PATIENCE_MILLIS;
+        entries.load(0);
+        var labels = Map.of("alertname", "Down", "host", "a");
+        Alert alert = new Alert("r/g/Down", labels, Map.of(), "0", Alert.State.FIRING, now, now, 0, 0, false, null);
+        note(alert);
+        next(1).answer(503);
+        pass(1);
+        node.isLeaderless = false;
+        node.losesAnswers = false;
+        entries.flush(0);
+        takeOver();
+        pass(2);
+    }
+
+    private void note(Alert alert) {
+        entries.update(0, board -> {
+            board.note(alert);
+            return board;
+        });
+    }
+
+    @Test
+    void aHandOverAnnouncesNoEndOfAnAlertThatGoesOn() {
+        fireAloneAndHandOver();
+
+        assertEquals(1, node.events.size());
+    }
+
+    @Test
+    void aHandOverKeepsAnAlertWhoseAnnouncementMayHaveArrived() {
+        node.losesAnswers = true;
+        fireAloneAndHandOver();
+
+        Alert alert =
+                entries.update(0, board -> board.alerts.values().iterator().next());
+        assertEquals(List.of(true, true), List.of(alert.firing(), alert.isAnnounced()));
+        assertEquals(1, Set.copyOf(node.events).size());
     }
 }

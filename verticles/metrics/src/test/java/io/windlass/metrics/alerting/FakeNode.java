@@ -33,6 +33,9 @@ public final class FakeNode implements Outside {
 
     volatile boolean isLeaderless;
 
+    /** Whether events arrive without their sender hearing of it. */
+    volatile boolean losesAnswers;
+
     /** The clock by which a node without a leader begins to act alone. */
     volatile long millis;
 
@@ -55,7 +58,9 @@ public final class FakeNode implements Outside {
     public void send(OutboundCall call, Consumer<CallResult> onResult) {
         if (call instanceof Announcement event) {
             events.add(event.id());
-            onResult.accept(CallResult.of(200, JsonMembers.NONE));
+            if (!losesAnswers) {
+                onResult.accept(CallResult.of(200, JsonMembers.NONE));
+            }
         } else {
             requests.add(new Request(call, onResult));
         }
