@@ -10,6 +10,8 @@ import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +120,47 @@ class BatchIT {
         result(again, 0, "i-1", "SUCCEEDED", 200, "");
         again.has("/results/0/replayed", "true");
         again.has("/results/0/position", got.at("/results/0/position"));
+    }
+
+    @Test
+    void theKeyOfABatchSuppliesTheMissingIdsInEitherForm() {
+        String nameless = "{\"from_account\":\"c:bank\",\"to_account\":\"c:purse\",\"amount\":\"1.00\","
+                + "\"currency\":\"USD\"}";
+        List<String> items = List.of(nameless, inside("c", "own", "1.00"), nameless);
+        String body = "{\"transfers\":[" + String.join(",", items) + "]}";
+        http.post(PATH, body.replace("own", "other")).has("/results/0/status", "MALFORMED");
+
+        Got first = http.post(PATH, body, "Idempotency-Key", "k").expect(200);
+        HttpRequest stream = HttpRequest.newBuilder(http.base().resolve(PATH))
+                .headers("Content-Type", LINES, "Idempotency-Key", "\"k\"")
+                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", items)))
+                .build();
+        List<String> again = http.http()
+                .sendAsync(stream, HttpResponse.BodyHandlers.ofLines())
+                .join()
+                .body()
+                .toList();
+
+        List<String> ids = List.of("k~1", "own", "k~2");
+        for (int i = 0; i < ids.size(); i++) {
+            result(first, i, ids.get(i), "SUCCEEDED", 200, "");
+            new Got(200, first.headers(), again.get(i))
+                    .has("/transaction_id", ids.get(i))
+                    .has("/position", first.at("/results/" + i + "/position"))
+                    .has("/replayed", "true");
+        }
+        http.post(PATH, body.replace("1.00", "2.00"), "Idempotency-Key", "k").has("/results/0/status", "REJECTED");
+    }
+
+    @Test
+    void aRetriedBatchOfScoresCountsOnce() {
+        http.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
+        String body = "{\"scores\":[{\"user\":\"u\",\"delta\":1},{\"user\":\"u\",\"delta\":1}]}";
+        for (String key : List.of("a", "a", "b")) {
+            http.post("/v1/leaderboards/chess/scores/batch", body, "Idempotency-Key", key)
+                    .expect(200);
+        }
+        http.get("/v1/leaderboards/chess").has("/entries/0/score", "4");
     }
 
     @Test
