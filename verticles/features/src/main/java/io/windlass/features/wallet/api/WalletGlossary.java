@@ -110,7 +110,7 @@ public final class WalletGlossary {
                     value_date: The date under which the journal shows the transfer, if it is \
                     not that \
                     of its booking. Setting it needs the scope operate.
-                    version: How often the account has changed.
+                    version: Grows with each change of the account: by one, or by more after a restore.
                     wait: The moment of the answer: when the transfer is decided, or when both \
                     accounts have changed.
                     CurrenciesCurrency.code: The code of the currency.
