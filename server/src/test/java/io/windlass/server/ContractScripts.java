@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.payment.PaymentFeature;
+import io.windlass.features.payment.refunds.RefundCommand;
+import io.windlass.features.payment.refunds.RefundOrder;
+import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.Serials;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.groups.Take;
@@ -42,7 +45,9 @@ final class ContractScripts {
         if (feature instanceof PaymentFeature payments) {
             var called = new CalledFeature<>(payments);
             called.live().submit(new Serials.TimeSerials(1));
-            return new ScriptedRun(called);
+            ScriptedRun run = new ScriptedRun(called);
+            refundToAnAccount(run);
+            return run;
         }
         if (feature instanceof QueueFeature queue) {
             var called = new CalledFeature<>(queue);
@@ -73,6 +78,17 @@ final class ContractScripts {
             acceptAnInvitation(run);
         }
         return run;
+    }
+
+    /** The endpoint would look for the account in a wallet, which a run lacks. */
+    private static void refundToAnAccount(ScriptedRun run) {
+        run.call("PUT /v1/sellers/{seller_id}", "seller_id", "s", "name", "Books", "currency", "USD");
+        var orders = List.of(Map.of("order_id", "o", "seller_id", "s", "amount", "30.00", "currency", "USD"));
+        run.call("POST /v1/payments", "payment_id", "p", "buyer", "u", "return_url", "app://paid", "orders", orders);
+        run.call("POST /sandbox/payments/{payment_id}/pay", "payment_id", "p", "card", "pays");
+        run.pass(Duration.ofMinutes(1));
+        var refund = new RefundOrder(new Refund.Id(0, "r"), "p", "o", "10.00");
+        run.submit(new RefundCommand.RefundToAccount(refund, "ann", 0));
     }
 
     private static ScriptedRun deliverInBothFormats(CalledFeature<Webhooks> called) {
