@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,27 @@ class InstallIT {
     private static final Path CHECKS = Project.root().resolve("server/src/test/package");
 
     @TempDir
+    private static Path bootstrapped;
+
+    @TempDir
     private Path directory;
+
+    /** Once for both tests, since it takes minutes on a busy machine. */
+    @BeforeAll
+    static void bootstrap() throws Exception {
+        if (System.getProperty("windlass.debian") == null && isRoot()) {
+            Packaged.run(new ProcessBuilder("debootstrap", "--variant=minbase", "stable", original()));
+        }
+    }
+
+    private static String original() {
+        return System.getProperty(
+                "windlass.debian", bootstrapped.resolve("debian").toString());
+    }
+
+    private static boolean isRoot() throws Exception {
+        return Packaged.run(new ProcessBuilder("id", "-u")).equals("0");
+    }
 
     @Test
     void thePackagesOfThisBuildServe() throws Exception {
@@ -54,13 +75,9 @@ class InstallIT {
         assertUsed(unpackAndUse("whole", ".tar.gz", "/none"), version, directory.resolve("whole/runtime"));
         assertTheSbomListsEveryLibrary(directory.resolve("plain"));
 
-        assumeTrue(run("id", "-u").equals("0"), "a Debian of its own needs root");
+        assumeTrue(isRoot(), "a Debian of its own needs root");
         Path debian = directory.resolve("debian");
-        if (System.getProperty("windlass.debian") == null) {
-            run("debootstrap", "--variant=minbase", "stable", debian);
-        } else {
-            run("cp", "-a", System.getProperty("windlass.debian"), debian);
-        }
+        run("cp", "-a", original(), debian);
         run("cp", CHECKS.resolve("use"), CHECKS.resolve("in-debian"), "debian/tmp");
         run("cp", packaged(".deb"), "debian/tmp/windlass.deb");
         // All mounts and processes of the namespace end with it.
