@@ -148,8 +148,14 @@ public final class NodeService implements Service, RunService {
      * @param done receives false if a partition could not apply a change now
      */
     public void align(Feature<?> feature, Consumer<Boolean> done) {
-        relays.whenHosted(
-                feature.group(), () -> SharedChanges.align(feature, groups.of(feature), forwarding, questions, done));
+        relays.whenHosted(feature.group(), () -> {
+            if (writes(feature.firstFormat())) {
+                SharedChanges.align(feature, groups.of(feature), forwarding, questions, done);
+            } else {
+                // It has no changes yet, and an older node cannot read a question about it.
+                done.accept(true);
+            }
+        });
     }
 
     /** The format that the cluster writes; the newest on a standalone node. */
