@@ -13,6 +13,7 @@ import io.windlass.features.wallet.ledger.Heritage;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.orders.Ordered;
 import io.windlass.features.wallet.runs.Decision;
@@ -46,7 +47,7 @@ final class WalletDivision {
                     Closing.ROWS,
                     StripeLock.ROWS)
             .cleared(Crossings.RUNS)
-            .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN)
+            .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)
             .by((state, fork) -> Holds.of(state).divide(fork), Hold.ROWS, HoldRemark.ROWS)
             .by(

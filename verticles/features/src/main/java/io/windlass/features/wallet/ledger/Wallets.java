@@ -56,6 +56,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     private final AgeingLists lists;
     private final Checkpoints checkpoints;
     private final Heritage heritage;
+    private final VersionGaps versionGaps;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
     private final LocalTransfer local = new LocalTransfer(this);
@@ -74,6 +75,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         this.crossings = new Crossings(source, checkpoints);
         this.stripes = new Stripes(source);
         this.reversals = new Reversals(source, lists, heritage.forks());
+        this.versionGaps = new VersionGaps(source);
     }
 
     /** The state that a package above the ledger keeps. */
@@ -122,6 +124,10 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     public Heritage heritage() {
         return heritage;
+    }
+
+    public VersionGaps versionGaps() {
+        return versionGaps;
     }
 
     /** The reversed amounts of transfers. */
