@@ -9,6 +9,7 @@ import io.windlass.base.layout.ScoreLayout;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.server.systems.Features;
@@ -70,8 +71,9 @@ class ScoreLayoutTest {
     private static <S> long openChess(CalledFeature<S> leaderboards) {
         leaderboards.call("POST /v1/leaderboards", "id", "chess");
         PackedKind<S> kind = leaderboards.feature().packed().get(0);
-        Answer resolved =
-                leaderboards.live().ask(kind.resolver().handleOf(0, "chess").question());
+        Answer resolved = leaderboards
+                .live()
+                .ask(kind.resolver().handleOf(new NoTables(), 0, "chess").question());
         Matcher handle = HANDLE.matcher(JsonText.of(resolved));
         assertEquals(true, handle.find(), () -> JsonText.of(resolved));
         return Long.parseLong(handle.group(1));

@@ -16,6 +16,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.Run;
@@ -179,7 +180,11 @@ class PackedCrossingTest {
             machine.partition()
                     .ask(
                             feature,
-                            feature.packed().get(0).resolver().handleOf(0, id).question(),
+                            feature.packed()
+                                    .get(0)
+                                    .resolver()
+                                    .handleOf(new NoTables(), 0, id)
+                                    .question(),
                             replies::add);
             return replies.get(0).answer();
         }

@@ -245,4 +245,29 @@ class SortedSetIT {
         }
         return pages;
     }
+
+    @Test
+    void bracesChooseThePartitionAlsoAfterARestart() throws Exception {
+        int port = Launch.freePort();
+        Launch launch =
+                Launch.on(directory.resolve("node")).with("resp.port=" + port).with("groups.live.partitions=4");
+        List<String> commands = List.of(
+                "ZINCRBY {u1}score 1 a",
+                "ZINCRBY game:{u1}:x 1 a",
+                "WATCH {u1}score game:{u1}:x",
+                "MULTI",
+                "ZUNIONSTORE u1 2 {u1}score game:{u1}:x",
+                "RENAME u1 sum{u1}",
+                "EXEC");
+        for (int round = 1; round <= 2; round++) {
+            try (RunningServer node = launch.startReady();
+                    Redis windlass = new Redis(port)) {
+                assertEquals(":" + (round - 1), windlass.send("ZCARD game:{u1}:x"));
+                assertEquals("*2 :1 +OK", windlass.send(commands).get(6));
+                assertEquals("$1 " + 2 * round, windlass.send("ZSCORE sum{u1} a"));
+                node.client().get("/v1/leaderboards/game:%7Bu1%7D:x/users/a").has("/score", Integer.toString(round));
+                node.kill();
+            }
+        }
+    }
 }

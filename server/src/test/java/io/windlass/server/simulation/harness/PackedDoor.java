@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Alignment;
@@ -34,7 +35,7 @@ final class PackedDoor<S> {
     }
 
     Verb.Inquiry<S> handleOf(String accountId) {
-        return kind().resolver().handleOf(CALLER.tenant(), accountId);
+        return kind().resolver().handleOf(new NoTables(), CALLER.tenant(), accountId);
     }
 
     /**

@@ -140,7 +140,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
                     handle -> resolution.answered(index, handle));
             answer.attempt(() -> service.ask(
                     feature,
-                    kind.resolver().handleOf(caller.tenant(), names.get(index)),
+                    kind.resolver().handleOf(service, caller.tenant(), names.get(index)),
                     reply -> answer.attempt(() -> answer.accept(HandleLookup.handle(reply.answer())))));
         }
         resolution.asked();

@@ -31,7 +31,7 @@ record RespBatches<S>(RespDesk<S> desk, Caller caller, RespReplies replies, Cons
 
     void watch(RespRequest request, Transaction transaction) {
         List<String> keys = desk.commands().get(RespCommand.WATCH).keys(request.arguments());
-        run(planner().watch(caller.tenant(), keys, transaction::watch), reply -> {
+        run(planner().watch(desk.service(), caller.tenant(), keys, transaction::watch), reply -> {
             replies.add(reply.isAccepted() ? OK : reply.answer());
             resume.accept(reply.positions());
         });
@@ -50,7 +50,7 @@ record RespBatches<S>(RespDesk<S> desk, Caller caller, RespReplies replies, Cons
         RespBatch batch = new RespBatch(caller.tenant(), operated, watches, lines);
         Map<Integer, RespBatch.Served> served = new TreeMap<>();
         run(
-                planner().serve(batch, isTransaction, served),
+                planner().serve(desk.service(), batch, isTransaction, served),
                 reply -> audit(lines, served, () -> {
                     if (isTransaction && !reply.isAccepted() && served.isEmpty()) {
                         replies.add(

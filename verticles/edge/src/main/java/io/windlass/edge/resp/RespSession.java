@@ -236,12 +236,13 @@ final class RespSession implements RespParser.Receiver {
             return;
         }
         List<Read<Verb.Demand<S>>> demands = new ArrayList<>(requests.size());
+        Optional<RespBatch.Planner<S>> planner = desk.feature().respPlanner();
         for (RespRequest request : requests) {
             RespCommand<S> command = desk.commands().get(request.name());
             if (command.parts(request.arguments()).size() > 1) {
                 break;
             }
-            Read<Verb.Demand<S>> demand = read(command, caller.tenant(), request.arguments());
+            Read<Verb.Demand<S>> demand = read(desk, planner, command, request.arguments());
             if (scope != Scope.READ && RespRun.isPlanned(demand)) {
                 break;
             }
@@ -277,9 +278,13 @@ final class RespSession implements RespParser.Receiver {
         return requests;
     }
 
-    private static <S> Read<Verb.Demand<S>> read(RespCommand<S> command, int tenant, List<String> arguments) {
+    private <S> Read<Verb.Demand<S>> read(
+            RespDesk<S> desk, Optional<RespBatch.Planner<S>> planner, RespCommand<S> command, List<String> arguments) {
+        int tenant = ownCommands.caller().tenant();
         try {
-            return command.read(tenant, arguments);
+            return planner.isPresent()
+                    ? planner.get().read(desk.service(), command, tenant, arguments)
+                    : command.read(tenant, arguments);
         } catch (RuntimeException | Error exception) {
             InternalErrors.RESP.add(exception);
             return Read.bad("internal-error", "", Unavailable.FAILED.detail());

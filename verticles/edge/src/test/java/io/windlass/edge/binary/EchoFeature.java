@@ -130,7 +130,7 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
     }
 
     /** The handle of a name is its length. */
-    private static Verb.Inquiry<Nothing> handleOf(int tenant, String name) {
+    private static Verb.Inquiry<Nothing> handleOf(SharedTable.Source edge, int tenant, String name) {
         Answer answer = Answer.done(out -> {
             out.number("handle", name.length());
             out.number("detail", tenant);

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard;
 
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadCauses;
 import io.windlass.kernel.answer.Answer;
@@ -36,6 +37,7 @@ interface WinnersDueWork extends ChannelFeature<Leaderboards> {
     @Override
     default Plan<Leaderboards> beforeBatch(
             Map<Integer, Verb.Intent<Leaderboards>> intents, int first, ObjIntConsumer<Answer> onRefused) {
-        return partitions -> Plan.done(Plan.OK);
+        return KeyHomes.beforeBatch(
+                intents.values().iterator().next().spread().orElseThrow().apply(first));
     }
 }

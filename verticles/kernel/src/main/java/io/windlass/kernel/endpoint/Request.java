@@ -4,7 +4,7 @@ import io.windlass.kernel.field.Field;
 import java.util.Optional;
 
 /** A parsed request whose fields have been validated individually. */
-public interface Request {
+public interface Request extends SharedTable.Source {
     /** The tenant of the caller's key, 0 without keys. */
     int tenant();
 
@@ -26,6 +26,7 @@ public interface Request {
     <T> Optional<T> find(Field<T> field);
 
     /** The newest committed shared table of this type that the edge knows. */
+    @Override
     <T extends SharedTable> T shared(Class<T> type);
 
     /** The value of a field of small whole numbers, or {@code usual} if the request omits it. */
@@ -39,11 +40,6 @@ public interface Request {
      */
     default boolean isAbandoned() {
         return false;
-    }
-
-    /** Whether every node reads {@code format}, so that a command may use its layouts. */
-    default boolean writes(int format) {
-        return true;
     }
 
     /** The routes of the other systems. */

@@ -15,6 +15,11 @@ public interface SharedTable {
     /** Provides the newest shared tables that an edge knows. */
     interface Source {
         <T extends SharedTable> T shared(Class<T> type);
+
+        /** Whether every node reads {@code format}, so that a command may use its layouts. */
+        default boolean writes(int format) {
+            return true;
+        }
     }
 
     /**

@@ -17,11 +17,6 @@ public interface Published extends SharedTable.Source {
     @Override
     <T extends SharedTable> T shared(Class<T> type);
 
-    /** Whether the cluster writes {@code format} or a newer one. */
-    default boolean writes(int format) {
-        return true;
-    }
-
     /** The routes of the other systems. */
     default UserRoutes routes() {
         return UserRoutes.NONE;

@@ -1,6 +1,7 @@
 package io.windlass.kernel.protocol;
 
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.packed.Packed;
 import java.util.Optional;
@@ -39,6 +40,6 @@ public record PackedKind<S>(
          * Builds the lookup. Its answer has the numbers {@code handle} and {@code detail}, eight
          * bytes that clients need to use the handle. An unknown name is refused.
          */
-        Verb.Inquiry<S> handleOf(int tenant, String name);
+        Verb.Inquiry<S> handleOf(SharedTable.Source edge, int tenant, String name);
     }
 }

@@ -2,6 +2,9 @@ package io.windlass.kernel.protocol;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,8 +27,11 @@ public record RespBatch(int tenant, List<String> operated, List<WatchedKey> watc
 
     /** Plans the batches of a feature. */
     public interface Planner<S> {
+        /** Reads and routes a command that may be served outside a batch. */
+        Read<Verb.Demand<S>> read(SharedTable.Source edge, RespCommand<S> command, int tenant, List<String> arguments);
+
         /** Passes on the present version of each key. */
-        Plan<S> watch(int tenant, List<String> keys, Consumer<WatchedKey> found);
+        Plan<S> watch(SharedTable.Source edge, int tenant, List<String> keys, Consumer<WatchedKey> found);
 
         /**
          * Serves a batch. The answer of the plan stands for all lines that it has not served, and is
@@ -34,7 +40,7 @@ public record RespBatch(int tenant, List<String> operated, List<WatchedKey> watc
          * @param isTransaction false for a pipeline, in which each line succeeds or fails by itself
          * @param served receives the results by the index of their line
          */
-        Plan<S> serve(RespBatch batch, boolean isTransaction, Map<Integer, Served> served);
+        Plan<S> serve(SharedTable.Source edge, RespBatch batch, boolean isTransaction, Map<Integer, Served> served);
     }
 
     /** Other lines of the same client. */

@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.api.BoardRequests.UserOfBoard;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
@@ -26,6 +27,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
@@ -96,36 +98,42 @@ public final class BoardEndpoints {
     private static Read<Verb.Inquiry<Leaderboards>> settings(Board board, Request request) {
         int tenant = board.tenant();
         String id = board.id();
-        return Read.good(new Verb.Inquiry<>(
-                SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
-                (state, now) -> BoardAnswers.readSeason(
-                        state,
-                        BoardKeys.name(tenant, id),
-                        Optional.empty(),
-                        row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))))));
+        Question<Leaderboards> question = (state, now) -> BoardAnswers.readSeason(
+                state,
+                BoardKeys.name(tenant, id),
+                Optional.empty(),
+                row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))));
+        return Read.good(
+                SpreadNames.has(request)
+                        ? new Verb.Inquiry<>(Route.lowest(tenant), question)
+                        : new KeyHomes(request).inquiry(tenant, id, question));
     }
 
     /** A member that is null goes back to its default. */
     private static Read<Verb.Intent<Leaderboards>> change(RecordRequest<NewSettings> form, Request request) {
         NewSettings wanted = form.read(request);
         Board board = wanted.board();
-        return intent(new BoardCommand.ChangeLeaderboard(
-                board.tenant(),
-                board.id(),
-                board.spread(request),
-                wanted.operator(),
-                wanted.tie(),
-                Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
-                Optional.of(wanted.timeZone().orElse(Cron.UTC)).filter(any -> form.names(request, "time_zone"))));
+        return intent(
+                request,
+                new BoardCommand.ChangeLeaderboard(
+                        board.tenant(),
+                        board.id(),
+                        board.spread(request),
+                        wanted.operator(),
+                        wanted.tie(),
+                        Optional.of(wanted.reset().orElse("")).filter(any -> form.names(request, "reset")),
+                        Optional.of(wanted.timeZone().orElse(Cron.UTC))
+                                .filter(any -> form.names(request, "time_zone"))));
     }
 
     private static Read<Verb.Intent<Leaderboards>> delete(Board board, Request request) {
-        return intent(new BoardCommand.DeleteLeaderboard(board.tenant(), board.id(), board.spread(request)));
+        return intent(request, new BoardCommand.DeleteLeaderboard(board.tenant(), board.id(), board.spread(request)));
     }
 
     private static Read<Verb.Intent<Leaderboards>> end(SeasonOfBoard asked, Request request) {
         Board board = asked.board();
-        return intent(new BoardCommand.EndSeason(board.tenant(), board.id(), board.spread(request), asked.season()));
+        return intent(
+                request, new BoardCommand.EndSeason(board.tenant(), board.id(), board.spread(request), asked.season()));
     }
 
     private static Read<Verb.Intent<Leaderboards>> remove(UserOfBoard asked, Request request) {
@@ -136,9 +144,11 @@ public final class BoardEndpoints {
                 new PlayerCommand.RemovePlayer(asked.player(), asked.season(), SpreadNames.has(request))));
     }
 
-    private static Read<Verb.Intent<Leaderboards>> intent(BoardCommand command) {
+    private static Read<Verb.Intent<Leaderboards>> intent(Request request, BoardCommand command) {
         int tenant = command.tenant();
-        return Read.good(new Verb.Intent<>(
-                command.spread() == 0 ? Route.of(tenant, command.id()) : Route.shared(tenant), command));
+        return Read.good(
+                command.spread() == 0
+                        ? new KeyHomes(request).intent(tenant, command.id(), command)
+                        : new Verb.Intent<>(Route.shared(tenant), command));
     }
 }

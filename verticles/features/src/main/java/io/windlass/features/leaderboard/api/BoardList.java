@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -102,7 +103,9 @@ record BoardList(
     }
 
     private Plan.Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
-        return Plan.readAll(partitions, new ReadRange(tenant, after, prefix, cursor, limit))
+        return Plan.readAll(
+                        partitions,
+                        new ReadRange(tenant, after, prefix, cursor.or(() -> Optional.of(KeyRule.ID)), limit))
                 .then(parts -> {
                     parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
                     while (first.size() > limit + 1) {

@@ -5,18 +5,20 @@ import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.KeyHomes;
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Map;
@@ -76,25 +78,31 @@ public final class LeaderboardPacked {
     }
 
     /** Resolves an id to its handle. The {@code detail} of the reply is always 0. */
-    private static Verb.Inquiry<Leaderboards> handleOf(int tenant, String id) {
-        return new Verb.Inquiry<>(Route.of(tenant, id), new FindHandle(tenant, id).asQuestion());
+    private static Verb.Inquiry<Leaderboards> handleOf(SharedTable.Source edge, int tenant, String id) {
+        KeyRule rule = new KeyHomes(edge).known(id).orElse(KeyRule.COLONS);
+        return new Verb.Inquiry<>(
+                rule.route(tenant, id), new FindHandle(tenant, id, rule == KeyRule.TAGS).asQuestion());
     }
 
-    private record FindHandle(int tenant, String id) implements Lookup<Leaderboards, Void> {
+    private record FindHandle(
+            int tenant, String id, @Since(4) boolean isRoutedByTag) implements Lookup<Leaderboards, Void> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Void> found) {
-            return new Finding.Found<>(state.find(BoardKeys.name(tenant, id))
-                    .map(row -> handle(tenant, id, row))
-                    .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
+            KeyRule rule = isRoutedByTag ? KeyRule.TAGS : KeyRule.COLONS;
+            return new Finding.Found<>(
+                    rule.isStale(state, id)
+                            ? SharedTable.STALE
+                            : state.find(BoardKeys.name(tenant, id))
+                                    .map(row -> handle(rule.slot(tenant, id), row))
+                                    .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
     }
 
     /** Spread leaderboards have no handle: their scores are routed by user, not by leaderboard. */
-    private static Answer handle(int tenant, String id, Leaderboard row) {
+    private static Answer handle(long slot, Leaderboard row) {
         if (row.rules().isSpread()) {
             return Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
-        long slot = Slots.of(tenant, id);
         return Answer.done(out -> {
             out.number("handle", slot << NUMBER_BITS | row.number());
             out.number("detail", 0);

@@ -8,6 +8,7 @@ import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -64,11 +65,16 @@ record NewBoard(
                 reset.orElse(""));
         BoardCommand.CreateLeaderboard creation =
                 new BoardCommand.CreateLeaderboard(command, order == BoardAnswers.Order.ASC, timeZone.orElse(Cron.UTC));
-        Route home = Route.of(board.tenant(), board.id());
-        return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds))
-                .then(() -> bounds.isEmpty()
-                        ? Plan.submit(isSpread ? Route.shared(board.tenant()) : home, creation.inOldestFormat())
-                        : SpreadWrites.openRanges(request, creation, bounds, partitions)));
+        return Read.good(partitions -> new KeyHomes(request)
+                .fix(board.id(), partitions)
+                .then(rule -> {
+                    Route home = rule.route(board.tenant(), board.id());
+                    return Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation, bounds))
+                            .then(() -> bounds.isEmpty()
+                                    ? Plan.submit(
+                                            isSpread ? Route.shared(board.tenant()) : home, creation.inOldestFormat())
+                                    : SpreadWrites.openRanges(request, creation, bounds, partitions));
+                }));
     }
 
     private static Finding<Leaderboards> mayOpen(

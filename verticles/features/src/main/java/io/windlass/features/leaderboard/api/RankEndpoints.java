@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
@@ -13,7 +14,6 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
@@ -131,13 +131,15 @@ public final class RankEndpoints {
             Request request, Optional<Long> season, Function<LocalRanks, Finding<Leaderboards>> query) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
-        return new Verb.Inquiry<>(
-                Route.of(tenant, id),
-                (state, now) -> BoardAnswers.readSeason(
-                        state,
-                        BoardKeys.name(tenant, id),
-                        season,
-                        row -> query.apply(new LocalRanks(request, state, row))));
+        return new KeyHomes(request)
+                .inquiry(
+                        tenant,
+                        id,
+                        (state, now) -> BoardAnswers.readSeason(
+                                state,
+                                BoardKeys.name(tenant, id),
+                                season,
+                                row -> query.apply(new LocalRanks(request, state, row))));
     }
 
     private static Read<Verb.Watching<Leaderboards>> watching(Request request) {

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
@@ -12,6 +13,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Question;
 import java.util.List;
 
 /** The endpoints that list and revoke a cheater's scores, and list past revocations. */
@@ -54,13 +56,13 @@ public final class RevocationEndpoints {
     private static Read<Plan<Leaderboards>> revoke(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
-        Route route = SpreadNames.routeOf(request, request.get(LeaderboardFields.USER_PATH));
         ScoreHistory history = new ScoreHistory(
                 Player.of(tenant, id, request.get(LeaderboardFields.USER_PATH)),
                 request.find(LeaderboardFields.SEASON),
                 request.get(LeaderboardFields.FROM),
                 request.get(LeaderboardFields.REASON));
-        return Read.good(partitions -> Plan.ask(route, history)
+        return Read.good(partitions -> inquiry(request, history)
+                .begin(partitions)
                 .then(() -> Plan.submit(SpreadWrites.intent(
                         request,
                         request.get(LeaderboardFields.USER_PATH),
@@ -76,6 +78,12 @@ public final class RevocationEndpoints {
                 LeaderboardFields.cursor(request),
                 LeaderboardFields.usesOffsets(request),
                 request.number(LeaderboardFields.LIMIT, 100));
-        return Read.good(new Verb.Inquiry<>(SpreadNames.routeOf(request, user), page));
+        return Read.good(inquiry(request, page));
+    }
+
+    private static Verb.Inquiry<Leaderboards> inquiry(Request request, Question<Leaderboards> question) {
+        return SpreadNames.has(request)
+                ? new Verb.Inquiry<>(Route.of(request.tenant(), request.get(LeaderboardFields.USER_PATH)), question)
+                : new KeyHomes(request).inquiry(request.tenant(), request.get(LeaderboardFields.ID), question);
     }
 }

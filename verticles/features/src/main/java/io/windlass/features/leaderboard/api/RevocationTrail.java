@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
@@ -38,13 +39,22 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
+        String id = request.get(LeaderboardFields.ID);
+        return SpreadNames.has(request)
+                ? read(0, partitions)
+                : new KeyHomes(request)
+                        .read(id)
+                        .then(rule -> read(
+                                rule.route(request.tenant(), id)
+                                        .partition(partitions)
+                                        .orElseThrow(),
+                                1));
+    }
+
+    private Step<Leaderboards, Answer> read(int first, int count) {
         var name = BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         NumberKey cursor = LeaderboardFields.cursor(request);
-        int count = SpreadNames.has(request) ? partitions : 1;
-        int first = count == 1
-                ? SpreadNames.routeOf(request, "").partition(partitions).orElseThrow()
-                : 0;
         IntStream indexes = IntStream.range(first, first + count);
         if (LeaderboardFields.usesOffsets(request)) {
             long end = (long) cursor.offset() + limit;

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** The hashed keys of leaderboards and of their users. */
 public final class BoardKeys {
@@ -28,5 +29,12 @@ public final class BoardKeys {
     public static Id128 member(Id128 leaderboard, String user) {
         byte[] scope = new Sink(2 * Long.BYTES).u128(leaderboard).array();
         return Hashes.sha256Of128(scope, user.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The text in the first braces, unless it is empty, as in Redis Cluster. */
+    public static Optional<String> tag(String key) {
+        int open = key.indexOf('{');
+        int close = open < 0 ? -1 : key.indexOf('}', open);
+        return close > open + 1 ? Optional.of(key.substring(open + 1, close)) : Optional.empty();
     }
 }

@@ -37,11 +37,6 @@ public record SpreadNames(
         return request.shared(SpreadNames.class).names().contains(name(request));
     }
 
-    /** Routes by {@code user} if the request's leaderboard is spread, otherwise by its id. */
-    public static Route routeOf(Request request, String user) {
-        return Route.of(request.tenant(), has(request) ? user : request.get(LeaderboardFields.ID));
-    }
-
     public static boolean isRanged(Request request) {
         return request.shared(SpreadNames.class).ranged().contains(name(request));
     }

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.keyspace;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -74,6 +75,13 @@ public final class Keyspace {
 
     public boolean isEmpty() {
         return keys.count() == 0;
+    }
+
+    /** Whether a committed hash has a {@link BoardKeys#tag}. It may read all of them. */
+    public boolean hasTags() {
+        return changes.byTenant.keySet().stream()
+                .anyMatch(tenant -> hashes(tenant, 0, Integer.MAX_VALUE).stream()
+                        .anyMatch(row -> BoardKeys.tag(row.id()).isPresent()));
     }
 
     /** Whether a committed row of this name was written after {@code sequence}, even one that is gone. */

@@ -1,7 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
@@ -27,9 +27,20 @@ import java.util.function.IntFunction;
  * all lines before it, and before all later ones.
  *
  * @param isCopy whether the lines replace a key, so that they must never run one by one
+ * @param crossing the refusal of keys that must share a partition and do not
  */
-record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int partitions, Map<Integer, Served> served) {
+record BatchPlan(
+        RespBatch batch,
+        boolean isTransaction,
+        boolean isCopy,
+        KeyRule rule,
+        Answer crossing,
+        int partitions,
+        Map<Integer, Served> served) {
     static final Answer TOO_LONG = RedisArguments.refusal("an argument is too long");
+    static final Answer TAGS_IGNORED = RedisArguments.refusal(
+            "CROSSSLOT Keys in request don't hash to the same slot: braces have no effect here, since a version"
+                    + " before 0.4.0 has stored such keys. Give them the same text before the first colon");
 
     private static final int SEVERAL = -1;
 
@@ -63,7 +74,7 @@ record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int par
             }
         }
         if (!watched.isEmpty() && shares.size() > 1 && !batch.lines().isEmpty()) {
-            return Plan.refuse(KeyRejection.CROSS_SLOT);
+            return Plan.refuse(crossing);
         }
         return CommandParts.inTurn(shares.iterator(), this::serve);
     }
@@ -71,9 +82,7 @@ record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int par
     private int partition(List<String> keys) {
         return keys.isEmpty()
                 ? SEVERAL
-                : new Route(Route.Target.IDS, batch.tenant(), keys)
-                        .partition(partitions)
-                        .orElse(SEVERAL);
+                : rule.route(batch.tenant(), keys).partition(partitions).orElse(SEVERAL);
     }
 
     private Step<Leaderboards, Answer> serve(Share share) {
@@ -98,7 +107,7 @@ record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int par
 
     private Step<Leaderboards, Answer> refused(Share share, Answer why) {
         if (why.equals(FormatFeature.TOO_NEW) && !isCopy) {
-            return new StepwiseBatch(batch, partitions, served).serve(share.lines);
+            return new StepwiseBatch(batch, served).serve(share.lines);
         }
         if (isTransaction) {
             return Plan.refuse(why);
@@ -144,7 +153,7 @@ record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int par
 
     private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines, boolean areCopy) {
         Map<Integer, Served> parts = new TreeMap<>();
-        return new BatchPlan(batch.with(watches, lines), true, areCopy, partitions, parts)
+        return new BatchPlan(batch.with(watches, lines), true, areCopy, rule, crossing, partitions, parts)
                 .begin()
                 .transform(end -> {
                     parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));
@@ -160,7 +169,7 @@ record BatchPlan(RespBatch batch, boolean isTransaction, boolean isCopy, int par
     /** The line has an entry already if one of its parts was audited. */
     private Step<Leaderboards, Answer> finish(int index, Step<Leaderboards, Answer> steps) {
         return steps.transform(answer -> {
-            served.put(index, new Served(answer, served.containsKey(index)));
+            served.put(index, new Served(KeyRoutes.isCrossing(answer) ? crossing : answer, served.containsKey(index)));
             return Plan.done(Plan.OK);
         });
     }

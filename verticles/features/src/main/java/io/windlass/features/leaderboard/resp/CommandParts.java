@@ -44,7 +44,7 @@ final class CommandParts {
         return Plan.each(parts, part -> steps(part, partitions)).map(CommandParts::join);
     }
 
-    private static Step<Leaderboards, Answer> steps(Verb.Demand<Leaderboards> part, int partitions) {
+    static Step<Leaderboards, Answer> steps(Verb.Demand<Leaderboards> part, int partitions) {
         if (part instanceof Verb.Inquiry<Leaderboards> inquiry) {
             return Plan.ask(inquiry.route(), inquiry.question());
         }

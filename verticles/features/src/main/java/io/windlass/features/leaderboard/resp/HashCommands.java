@@ -5,7 +5,6 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.ChangeHash;
 import io.windlass.features.leaderboard.keyrules.ChangeHash.Mode;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
@@ -60,7 +59,7 @@ final class HashCommands {
             };
             pairs.add(new ChangeHash.Pair(field, value));
         } while (!isSingle && words.hasMore());
-        return words.end(() ->
-                new Verb.Intent<>(Route.of(tenant, key), new ChangeHash(tenant, key, mode, pairs, Optional.empty())));
+        return words.end(() -> new Verb.Intent<>(
+                KeyRoutes.of(tenant, key), new ChangeHash(tenant, key, mode, pairs, Optional.empty())));
     }
 }

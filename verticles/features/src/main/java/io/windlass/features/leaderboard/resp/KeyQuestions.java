@@ -52,7 +52,7 @@ final class KeyQuestions {
             String key = words.sought(LeaderboardFields.KEY);
             Question<Leaderboards> question = reader.read(words, BoardKeys.name(tenant, key));
 
-            return words.end(() -> new Verb.Inquiry<>(Route.of(tenant, key), question));
+            return words.end(() -> new Verb.Inquiry<>(KeyRoutes.of(tenant, key), question));
         });
     }
 

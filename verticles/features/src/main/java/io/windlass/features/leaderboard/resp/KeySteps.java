@@ -38,7 +38,7 @@ record KeySteps(int tenant, String key) {
     }
 
     private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among) {
-        return Plan.read(Route.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among));
+        return Plan.read(KeyRoutes.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among));
     }
 
     /** Reads the key with those of {@code names} that it has, however large it is. */
@@ -47,7 +47,7 @@ record KeySteps(int tenant, String key) {
     }
 
     Step<Leaderboards, Answer> submit(Command<Leaderboards> command) {
-        return Plan.submit(Route.of(tenant, key), command);
+        return Plan.submit(KeyRoutes.of(tenant, key), command);
     }
 
     /**
@@ -72,7 +72,7 @@ record KeySteps(int tenant, String key) {
     }
 
     Step<Leaderboards, WatchedKey> watch() {
-        return Plan.read(Route.of(tenant, key), new ReadVersion(tenant, key));
+        return Plan.read(KeyRoutes.of(tenant, key), new ReadVersion(tenant, key));
     }
 
     /** Makes the key a sorted set of {@code members} without an expiry, and runs {@code more} in the same step. */

@@ -89,7 +89,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
     }
 
     private Step<Leaderboards, Answer> lookUp(int retries) {
-        Route route = Route.of(tenant, leaderboard);
+        Route route = KeyRoutes.of(tenant, leaderboard);
         return Plan.read(route, new Find(BoardKeys.name(tenant, leaderboard), range, order, left))
                 .then(part -> remove(route, part, retries));
     }

@@ -1,9 +1,17 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.core.KeyHomes;
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Served;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
@@ -15,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The part of the leaderboards' feature that serves the Redis port. */
 public interface RedisPort extends Feature<Leaderboards>, RespBatch.Planner<Leaderboards> {
@@ -34,17 +43,60 @@ public interface RedisPort extends Feature<Leaderboards>, RespBatch.Planner<Lead
     }
 
     @Override
-    default Plan<Leaderboards> watch(int tenant, List<String> keys, Consumer<WatchedKey> found) {
-        return partitions -> keys.stream().anyMatch(key -> key.length() > HashCommands.FIELD_BYTES_MAX)
-                ? Plan.refuse(BatchPlan.TOO_LONG)
-                : Plan.each(keys, key -> new KeySteps(tenant, key).watch()).map(all -> {
-                    all.forEach(found);
-                    return Plan.OK;
-                });
+    default Read<Verb.Demand<Leaderboards>> read(
+            SharedTable.Source edge, RespCommand<Leaderboards> command, int tenant, List<String> arguments) {
+        Read<Verb.Demand<Leaderboards>> read = command.read(tenant, arguments);
+        /* A command of several keys is served in a batch. */
+        if (arguments.isEmpty() || BoardKeys.tag(arguments.get(0)).isEmpty()) {
+            return read;
+        }
+        KeyHomes homes = new KeyHomes(edge);
+        String key = arguments.get(0);
+        Optional<KeyRule> known = homes.known(key);
+        /* So is a write that has become a plan. */
+        return read.then(demand -> Read.good(
+                known.isPresent()
+                        ? KeyRoutes.under(known.get(), demand)
+                        : new Verb.Planned<>(partitions -> homes.read(key)
+                                .then(rule -> KeyRoutes.under(rule, CommandParts.steps(demand, partitions))))));
     }
 
     @Override
-    default Plan<Leaderboards> serve(RespBatch batch, boolean isTransaction, Map<Integer, Served> served) {
-        return partitions -> new BatchPlan(batch, isTransaction, false, partitions, served).begin();
+    default Plan<Leaderboards> watch(
+            SharedTable.Source edge, int tenant, List<String> keys, Consumer<WatchedKey> found) {
+        return partitions -> keys.stream().anyMatch(key -> key.length() > HashCommands.FIELD_BYTES_MAX)
+                ? Plan.refuse(BatchPlan.TOO_LONG)
+                : Plan.each(
+                                keys,
+                                key -> new KeyHomes(edge)
+                                        .fix(key, partitions)
+                                        .then(rule -> KeyRoutes.under(rule, new KeySteps(tenant, key).watch())))
+                        .map(all -> {
+                            all.forEach(found);
+                            return Plan.OK;
+                        });
+    }
+
+    @Override
+    default Plan<Leaderboards> serve(
+            SharedTable.Source edge, RespBatch batch, boolean isTransaction, Map<Integer, Served> served) {
+        List<String> keys = Stream.concat(
+                        batch.watches().stream().map(WatchedKey::key),
+                        batch.lines().stream()
+                                .flatMap(line -> CommandParts.command(line).keys(line.arguments()).stream()))
+                .toList();
+        String tagged = keys.stream()
+                .filter(key -> BoardKeys.tag(key).isPresent())
+                .findFirst()
+                .orElse("");
+        return partitions -> new KeyHomes(edge).fix(tagged, partitions).then(rule -> {
+            Answer crossing = rule == KeyRule.COLONS && !tagged.isEmpty()
+                    ? BatchPlan.TAGS_IGNORED
+                    : Answer.rejected(KeyRejection.CROSS_SLOT);
+            BatchPlan plan = new BatchPlan(batch, isTransaction, false, rule, crossing, partitions, served);
+            return isTransaction && KeyRoutes.partsFamily(rule, batch.tenant(), keys, partitions)
+                    ? Plan.refuse(crossing)
+                    : KeyRoutes.under(rule, plan.begin());
+        });
     }
 }

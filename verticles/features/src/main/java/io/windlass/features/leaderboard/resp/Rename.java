@@ -5,7 +5,6 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
@@ -21,9 +20,8 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
-        boolean isLocal = Route.of(from.tenant(), from.key(), to.key())
-                .partition(partitions)
-                .isPresent();
+        /* A line whose keys share a partition runs as in a group of one. */
+        boolean isLocal = partitions == 1;
         return from.read().then(source -> to.read().then(target -> rename(source, target, isLocal)));
     }
 

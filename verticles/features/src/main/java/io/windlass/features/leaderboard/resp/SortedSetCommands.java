@@ -149,6 +149,6 @@ public final class SortedSetCommands {
     }
 
     private static Verb.Demand<Leaderboards> intent(PutScores command) {
-        return new Verb.Intent<>(Route.of(command.tenant(), command.leaderboard()), command);
+        return new Verb.Intent<>(KeyRoutes.of(command.tenant(), command.leaderboard()), command);
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
  * Serves lines one by one, for a leader of format 3. Watched keys are compared first. A write that races with the
  * comparison is detected only if it affects members that the transaction writes on the leaderboard of its first line.
  */
-record StepwiseBatch(RespBatch batch, int partitions, Map<Integer, Served> served) {
+record StepwiseBatch(RespBatch batch, Map<Integer, Served> served) {
     /** Makes the first command of a transaction conditional on the committed rows. */
     record Guard<S>(GuardedCommand<S> command, List<Command<S>> others) implements RowLookup<S, Command<S>> {
         @Override
@@ -76,7 +76,8 @@ record StepwiseBatch(RespBatch batch, int partitions, Map<Integer, Served> serve
     private Step<Leaderboards, Answer> compare() {
         return Plan.each(
                         batch.watches(),
-                        one -> Plan.read(Route.of(batch.tenant(), one.key()), new CompareVersion(batch.tenant(), one)))
+                        one -> Plan.read(
+                                KeyRoutes.of(batch.tenant(), one.key()), new CompareVersion(batch.tenant(), one)))
                 .map(changes -> changes.contains(true)
                         ? Answer.rejected(LeaderboardRejection.SCORES_CHANGED_MEANWHILE)
                         : Plan.OK);
@@ -87,7 +88,7 @@ record StepwiseBatch(RespBatch batch, int partitions, Map<Integer, Served> serve
     }
 
     private Step<Leaderboards, Answer> steps(int index) {
-        return CommandParts.steps(batch.tenant(), batch.lines().get(index), partitions);
+        return CommandParts.steps(batch.tenant(), batch.lines().get(index), 1);
     }
 
     private Step<Leaderboards, Answer> keep(int index, Answer answer) {

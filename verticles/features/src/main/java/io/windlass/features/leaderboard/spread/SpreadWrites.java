@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.spread;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
@@ -71,7 +72,7 @@ public final class SpreadWrites {
     public static Verb.Intent<Leaderboards> intent(
             Request request, String user, Optional<Long> season, Command<Leaderboards> command) {
         if (!SpreadNames.has(request)) {
-            return new Verb.Intent<>(Route.of(request.tenant(), request.get(LeaderboardFields.ID)), command);
+            return new KeyHomes(request).intent(request.tenant(), request.get(LeaderboardFields.ID), command);
         }
         Route home = Route.of(request.tenant(), user);
 

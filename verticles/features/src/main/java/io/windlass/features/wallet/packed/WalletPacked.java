@@ -9,6 +9,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
@@ -38,7 +39,7 @@ public final class WalletPacked {
      * Resolves an id to its handle. {@code detail} holds the currency number (16 bits) and scale (8
      * bits).
      */
-    private static Verb.Inquiry<Wallets> handleOf(int tenant, String accountId) {
+    private static Verb.Inquiry<Wallets> handleOf(SharedTable.Source edge, int tenant, String accountId) {
         return new Verb.Inquiry<>(Route.of(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
     }
 

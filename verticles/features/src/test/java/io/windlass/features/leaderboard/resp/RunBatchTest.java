@@ -15,6 +15,7 @@ import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.format.FormatFeature;
@@ -250,7 +251,7 @@ class RunBatchTest {
 
     private List<WatchedKey> watch(String key) {
         List<WatchedKey> found = new ArrayList<>();
-        group.run(feature.watch(0, List.of(HERE + key), found::add));
+        group.run(feature.watch(new NoTables(), 0, List.of(HERE + key), found::add));
         return found;
     }
 
@@ -262,7 +263,8 @@ class RunBatchTest {
                 Stream.of(lines).map(RunBatchTest::line).toList());
         watches.clear();
         served.clear();
-        Answer end = Plans.run(feature.serve(batch, true, served).begin(2), group, intent -> leader.apply(intent));
+        Answer end = Plans.run(
+                feature.serve(new NoTables(), batch, true, served).begin(2), group, intent -> leader.apply(intent));
         return served.isEmpty() ? JsonText.of(end) : texts(List.copyOf(served.values()));
     }
 

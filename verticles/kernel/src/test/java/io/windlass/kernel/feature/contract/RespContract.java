@@ -40,7 +40,8 @@ final class RespContract {
         boolean isBatched = good.value() instanceof Verb.Planned && command.access() != Endpoint.Scope.READ;
         Answer answer = live.serve(
                 isBatched
-                        ? new Verb.Planned<>(feature.respPlanner().orElseThrow().serve(batch, true, served))
+                        ? new Verb.Planned<>(
+                                feature.respPlanner().orElseThrow().serve(new NoTables(), batch, true, served))
                         : good.value());
         served.values().forEach(one -> JsonText.of(one.answer()));
         JsonText.of(answer);

@@ -1,0 +1,69 @@
+package io.windlass.features.leaderboard.resp;
+
+import io.windlass.features.leaderboard.core.KeyRule;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Commands are read without the {@link KeyRule} of their group. {@link RedisPort} applies it to all their routes. */
+final class KeyRoutes {
+    private KeyRoutes() {}
+
+    /** The route of a key before the rule is applied. */
+    static Route of(int tenant, String key) {
+        return KeyRule.COLONS.route(tenant, key);
+    }
+
+    static Verb.Demand<Leaderboards> under(KeyRule rule, Verb.Demand<Leaderboards> demand) {
+        if (demand instanceof Verb.Planned<Leaderboards> planned) {
+            return new Verb.Planned<>(partitions -> under(rule, planned.plan().begin(partitions)));
+        }
+        return demand instanceof Verb.Intent<Leaderboards> intent
+                ? under(rule, intent)
+                : under(rule, (Verb.Inquiry<Leaderboards>) demand);
+    }
+
+    static <T> Plan.Step<Leaderboards, T> under(KeyRule rule, Plan.Step<Leaderboards, T> step) {
+        if (!(step instanceof Plan.Pending<Leaderboards, T> pending)) {
+            return step;
+        }
+        Plan.Action<Leaderboards> action = pending.action();
+        if (action instanceof Plan.Submit<Leaderboards> submit) {
+            action = new Plan.Submit<>(under(rule, submit.intent()));
+        } else if (action instanceof Plan.Ask<Leaderboards> ask) {
+            action = new Plan.Ask<>(
+                    ask.inquiries().stream().map(one -> under(rule, one)).toList());
+        }
+        return new Plan.Pending<>(action, answer -> under(rule, pending.next().apply(answer)));
+    }
+
+    private static Verb.Intent<Leaderboards> under(KeyRule rule, Verb.Intent<Leaderboards> intent) {
+        return new Verb.Intent<>(under(rule, intent.route()), intent.command());
+    }
+
+    private static Verb.Inquiry<Leaderboards> under(KeyRule rule, Verb.Inquiry<Leaderboards> inquiry) {
+        return new Verb.Inquiry<>(under(rule, inquiry.route()), inquiry.question());
+    }
+
+    private static Route under(KeyRule rule, Route route) {
+        return route.target() == Route.Target.IDS ? rule.route(route.tenant(), route.ids()) : route;
+    }
+
+    static boolean isCrossing(Answer answer) {
+        return answer instanceof Rejected no && no.rejection() == KeyRejection.CROSS_SLOT;
+    }
+
+    /** Whether tags part keys with the same text before the first colon, which a program may expect in one step. */
+    static boolean partsFamily(KeyRule rule, int tenant, List<String> keys, int partitions) {
+        return rule == KeyRule.TAGS
+                && keys.stream().collect(Collectors.groupingBy(key -> key.split(":", 2)[0])).values().stream()
+                        .anyMatch(family ->
+                                rule.route(tenant, family).partition(partitions).isEmpty());
+    }
+}

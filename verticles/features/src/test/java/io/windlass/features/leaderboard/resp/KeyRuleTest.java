@@ -1,0 +1,265 @@
+package io.windlass.features.leaderboard.resp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.KeyHomes;
+import io.windlass.features.leaderboard.core.KeyRule;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.contract.CalledGroup;
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.feature.contract.NoTables;
+import io.windlass.kernel.feature.contract.ReadRequest;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.protocol.RespBatch;
+import io.windlass.kernel.protocol.RespBatch.Line;
+import io.windlass.kernel.protocol.RespBatch.Served;
+import io.windlass.kernel.protocol.RespBatch.WatchedKey;
+import io.windlass.kernel.query.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Braces choose the partition of a key, unless a released version has stored such keys. */
+class KeyRuleTest {
+    private static final int PARTITIONS = 4;
+    private static final List<String> KEYS = List.of("u1", "{u1}score", "game:{u1}:x", "{u1}:y", "a{u1}{u2}", "b{u1}");
+    private static final String BOARD = "/v1/leaderboards/{id}";
+
+    private final LeaderboardFeature feature = new LeaderboardFeature();
+    private final CalledGroup<Leaderboards> group =
+            CalledGroup.of(feature, PARTITIONS).withSpreadPlans();
+    private final List<WatchedKey> watches = new ArrayList<>();
+    private SharedTable.Source edge = new Edge(group, 4);
+
+    private record Edge(CalledGroup<Leaderboards> group, int inUse) implements SharedTable.Source {
+        @Override
+        public <T extends SharedTable> T shared(Class<T> type) {
+            return type.cast(group.partitions().get(0).shared());
+        }
+
+        @Override
+        public boolean writes(int format) {
+            return format <= inUse;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a{b}c,b", "a{b}{c},b", "a{{b}}c,{b", "}a{b},b", "a{}{b},", "a{b,", "a}b{,"})
+    void aTagIsThatOfRedisCluster(String key, String tag) {
+        assertEquals(Optional.ofNullable(tag), BoardKeys.tag(key));
+    }
+
+    @Test
+    void keysWithOneTagShareAPartitionOnEveryPort() {
+        KEYS.forEach(key -> send("ZADD " + key + " 1 a"));
+        watch(KEYS);
+
+        assertEquals("1 6", exec("ZUNIONSTORE c{u1} 6 " + String.join(" ", KEYS), "ZSCORE c{u1} a"));
+        for (String key : KEYS) {
+            assertEquals(Set.of(home("u1")), holders(key));
+            assertEquals(2, report(key));
+            assertEquals(Slots.of(0, "u1"), slotOfHandle(key));
+            assertEquals("1 1", exec("RENAMENX " + key + " {u1}new", "RENAMENX {u1}new " + key));
+            assertEquals("2", send("ZSCORE " + key + " a"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ZADD game:{u1}:x 1 a", "HSET game:{u1}:x a 1"})
+    void storedKeysKeepTheirPartitionAndTheirPairs(String stored) {
+        sendAsReleased(stored);
+
+        send("ZADD game:{u2}:x 1 a");
+        watch(List.of("game:{u1}:x", "game:{u2}:x"));
+
+        assertEquals("1 1", exec("RENAMENX game:{u1}:x game:all", "ZCARD game:{u2}:x"));
+        assertEquals(2, report("game:{u2}:x"));
+        assertEquals(Slots.of(0, "game"), slotOfHandle("game:{u2}:x"));
+        String far = Slots.idIn(0, (home("game") + 1) % PARTITIONS, PARTITIONS) + ":{u2}";
+        assertEquals(JsonText.of(BatchPlan.TAGS_IGNORED), exec("RENAME game:{u2}:x " + far));
+        watch(List.of("game:{u2}:x"));
+        assertEquals(JsonText.of(BatchPlan.TAGS_IGNORED), exec("ZADD " + far + " 1 a"));
+    }
+
+    @Test
+    void aStoredKeyIsFoundBehindManyOthers() {
+        IntStream.range(0, 10_000).forEach(i -> sendAsReleased("ZADD game:" + i + " 1 a"));
+        sendAsReleased("ZADD game:{u1}:x 1 a");
+
+        assertEquals(2, report("game:{u1}:x"));
+    }
+
+    @Test
+    void storedKeysWithoutTagsAndReadsDecideNothing() {
+        sendAsReleased("ZADD game:{} 1 a");
+        edge = new Edge(group, 3);
+        assertEquals("0", send("ZCARD game:{u1}"));
+        edge = new Edge(group, 4);
+
+        group.call("POST /v1/leaderboards", "id", "game:{u1}");
+
+        assertEquals(Set.of(home("u1")), holders("game:{u1}"));
+        assertEquals("1", send("ZCARD game:{}"));
+    }
+
+    @Test
+    void aWriteInFormat3FixesTheOldRuleBeforeItArrives() {
+        edge = new Edge(group, 3);
+        watch(List.of("game:{u1}"));
+        edge = new Edge(group, 4);
+
+        assertEquals("1", exec("ZADD game:{u1} 1 a"));
+
+        assertEquals(Set.of(home("game")), holders("game:{u1}"));
+    }
+
+    @Test
+    void anEdgeThatLacksTheRuleGivesNoWrongAnswer() {
+        String key = "game:{u1}";
+        assertNotEquals(home("game"), home("u1"));
+        send("ZADD " + key + " 1 a");
+        edge = new NoTables();
+        KeyHomes homes = new KeyHomes(edge);
+        Verb.Intent<Leaderboards> deletion = homes.intent(0, key, new BoardCommand.DeleteLeaderboard(0, key, 0));
+
+        assertEquals(
+                "2 2 -1",
+                exec("ZINCRBY " + key + " 1 a") + " " + send("ZSCORE " + key + " a") + " " + send("TTL " + key));
+        assertEquals(SharedTable.STALE, group.ask(homes.inquiry(0, key, (state, now) -> new Finding.Found<>(Plan.OK))));
+        assertEquals(SharedTable.STALE, handle(key));
+        assertEquals(SharedTable.STALE, group.run(feature.beforeBatch(Map.of(0, deletion), 1, (why, item) -> {})));
+        group.submit(deletion);
+        assertEquals(Set.of(), holders(key));
+    }
+
+    @Test
+    void aTransactionThatTheOldRuleKeptTogetherIsNotSplit() {
+        assertEquals("cross-slot {}", exec("ZADD game:{u1} 1 a", "ZADD game:all 1 a"));
+        assertEquals("0", send("DBSIZE"));
+        assertEquals("1 1", exec("ZADD a:{u1} 1 a", "ZADD game:all 1 a"));
+    }
+
+    @Test
+    void noClientListsOrDeletesTheRule() {
+        send("ZADD {u1} 1 a");
+        Endpoint<Leaderboards> list = feature.endpoints().stream()
+                .filter(one -> one.number() == 213)
+                .findFirst()
+                .orElseThrow();
+        Request request = good(ReadRequest.read(-1, edge.shared(SpreadNames.class), list.fields(), Map.of()));
+
+        Answer page =
+                group.ask(good(((Verb.Ask<Leaderboards>) list.verb()).reader().read(request)));
+
+        assertEquals(List.of(), members(page).get("leaderboards"));
+        assertInstanceOf(Malformed.class, group.call("DELETE " + BOARD, "id", KeyRule.ID));
+    }
+
+    private static int home(String key) {
+        return Route.of(0, key).partition(PARTITIONS).orElseThrow();
+    }
+
+    private Set<Integer> holders(String key) {
+        return IntStream.range(0, PARTITIONS)
+                .filter(index -> group.partitions()
+                                .get(index)
+                                .ask((state, now) -> new Finding.Found<>(
+                                        state.find(BoardKeys.name(0, key)).isPresent() ? Plan.OK : SharedTable.STALE))
+                        instanceof Answer.Accepted)
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds a point over HTTP, and returns the score that a read finds. */
+    private long report(String key) {
+        group.call("POST " + BOARD + "/scores", "id", key, "user", "a", "delta", 1L);
+        assertInstanceOf(Answer.Accepted.class, group.call("GET " + BOARD + "/settings", "id", key));
+        assertInstanceOf(Answer.Accepted.class, group.call("GET " + BOARD + "/revocations", "id", key));
+        return (Long) members(group.call("GET " + BOARD + "/users/{user}", "id", key, "user", "a"))
+                .get("score");
+    }
+
+    private Answer handle(String key) {
+        return group.ask(feature.packed().get(0).resolver().handleOf(edge, 0, key));
+    }
+
+    private long slotOfHandle(String key) {
+        return (Long) members(handle(key)).get("handle") >>> 52;
+    }
+
+    private static Map<String, Object> members(Answer answer) {
+        return Members.of(assertInstanceOf(Answer.Accepted.class, answer).document());
+    }
+
+    private void sendAsReleased(String text) {
+        Line line = line(text);
+        var intent = (Verb.Intent<Leaderboards>) good(CommandParts.command(line).read(0, line.arguments()));
+        group.submit(new Verb.Intent<>(Route.of(0, line.arguments().get(0)), intent.command()));
+    }
+
+    /** Serves one command as the port does. */
+    private String send(String text) {
+        Line line = line(text);
+        Verb.Demand<Leaderboards> demand = good(feature.read(edge, CommandParts.command(line), 0, line.arguments()));
+        return demand instanceof Verb.Planned && CommandParts.command(line).access() != Endpoint.Scope.READ
+                ? exec(text)
+                : text(group.run(partitions -> CommandParts.steps(demand, partitions)));
+    }
+
+    private void watch(List<String> keys) {
+        group.run(feature.watch(edge, 0, keys, watches::add));
+    }
+
+    private String exec(String... lines) {
+        RespBatch batch = new RespBatch(
+                0,
+                List.of(""),
+                List.copyOf(watches),
+                Stream.of(lines).map(KeyRuleTest::line).toList());
+        Map<Integer, Served> served = new TreeMap<>();
+        watches.clear();
+        Answer end = group.run(feature.serve(edge, batch, true, served));
+        return served.isEmpty()
+                ? text(end)
+                : served.values().stream().map(one -> text(one.answer())).collect(Collectors.joining(" "));
+    }
+
+    private static String text(Answer answer) {
+        return JsonText.of(answer).replaceAll("DONE .\"\\w+\":(-?\\d+)}", "$1");
+    }
+
+    private static Line line(String text) {
+        List<String> words = List.of(text.split(" "));
+        return new Line(words.get(0), words.subList(1, words.size()));
+    }
+
+    private static <T> T good(Read<T> read) {
+        return ((Read.Good<T>) read).value();
+    }
+}
