@@ -3,7 +3,6 @@ package io.windlass.kernel.split;
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.RecordTable;
-import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -11,10 +10,12 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 public final class Division<S> {
     private final Set<String> tables = new HashSet<>();
     private final List<Step<S>> steps = new ArrayList<>();
+    private final List<Function<S, Optional<String>>> obstacles = new ArrayList<>();
     private final List<BiPredicate<S, TableSource>> conditions = new ArrayList<>();
 
     private interface Step<S> {
@@ -57,9 +59,29 @@ public final class Division<S> {
         return this;
     }
 
+    /** The split is refused while {@code obstacle} names a cause and its remedy. */
+    public Division<S> refusedIf(Function<S, Optional<String>> obstacle) {
+        obstacles.add(obstacle);
+        return this;
+    }
+
     /** A row goes to the partition of its route. */
     public <K, R> Division<S> routed(RecordTable<K, R> table, Function<R, Route> route) {
         return kept(table, (state, row, fork) -> fork.owns(route.apply(row)));
+    }
+
+    /** In those of {@code types} that have no rule yet and name a tenant, a row goes to its tenant's {@code home}. */
+    public Division<S> byTenant(List<RowType<?>> types, IntFunction<Route> home) {
+        for (RowType<?> type : types) {
+            if (type instanceof RecordTable<?, ?> table && !tables.contains(type.name())) {
+                byTenant(table, home);
+            }
+        }
+        return this;
+    }
+
+    private <R> void byTenant(RecordTable<?, R> table, IntFunction<Route> home) {
+        table.namedTenant().ifPresent(tenant -> routed(table, row -> home.apply(tenant.applyAsInt(row))));
     }
 
     /** All rows go to the heir, as those of the lowest partition do. */
@@ -78,16 +100,7 @@ public final class Division<S> {
 
     /** A child keeps the rows that {@code keeper} chooses. */
     public <K, R> Division<S> kept(RecordTable<K, R> table, Keeper<S, R> keeper) {
-        steps.add((state, source, fork) -> {
-            Records<K, R> rows = table.in(source);
-            // The last row fills the place of a removed one.
-            for (int place = (int) rows.count() - 1; place >= 0; place--) {
-                R row = rows.at(place);
-                if (!keeper.keeps(state, row, fork)) {
-                    rows.remove(table.keyOf(row));
-                }
-            }
-        });
+        steps.add((state, source, fork) -> table.in(source).removeIf(row -> !keeper.keeps(state, row, fork)));
         return copied(table);
     }
 
@@ -114,6 +127,11 @@ public final class Division<S> {
                 .map(RowType::name)
                 .filter(name -> !tables.contains(name))
                 .toList();
+    }
+
+    /** The reason why the rows cannot divide. */
+    public Optional<String> obstacle(S committed) {
+        return obstacles.stream().flatMap(one -> one.apply(committed).stream()).findFirst();
     }
 
     /** Whether nothing of the feature is in flight. */
