@@ -7,6 +7,7 @@ import io.windlass.edge.locations.TrailCopy;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.store.StoredView;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -101,8 +102,11 @@ final class BackupSource implements ReadableDisk {
     void copyLocations(CopyTarget target) throws IOException {
         copyLocations(local, TrailStore.DIRECTORY, target);
         for (int partition : partitions(this)) {
-            if (GroupKind.having(partition) == GroupKind.LIVE) {
-                String directory = TrailCopy.directory(partition);
+            // The descendants of a partition share its directory.
+            int root = Lineage.root(partition);
+            if (GroupKind.having(partition) == GroupKind.LIVE
+                    && partition == Lineage.in(Lineage.generation(partition), root)) {
+                String directory = TrailCopy.directory(root);
                 copyLocations(whole(holders.of(partition), directory, TrailCopy.PARTIAL), directory, target);
             }
         }

@@ -9,6 +9,7 @@ import io.windlass.edge.locations.TrailPeers;
 import io.windlass.edge.locations.TrailPositions;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.node.hosting.SystemClock;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.server.config.GroupKind;
@@ -46,14 +47,27 @@ final class Histories {
         partitions = Optional.of(placed);
     }
 
+    /** The files cannot be divided, so they keep the number of a founding partition, and all its descendants hold them. */
     private List<String> holders(int partition) {
-        return partitions.map(all -> FileHolders.of(all.cluster(), partition)).orElse(List.of());
+        int generation = Lineage.generation(config.groups().of(GroupKind.LIVE).first());
+        return partitions
+                .map(all -> generation == 0
+                        ? FileHolders.of(all.cluster(), partition)
+                        : Lineage.descendants(partition, generation)
+                                .boxed()
+                                .flatMap(one -> FileHolders.of(all.cluster(), one).stream())
+                                .distinct()
+                                .toList())
+                .orElse(List.of());
     }
 
     PlacedTrails open(Path directory, int days, TrailStore.Room room) {
         String node = config.peers().node();
 
-        List<Integer> numbers = List.copyOf(config.groups().of(GroupKind.LIVE).numbers());
+        List<Integer> numbers = config.groups().of(GroupKind.LIVE).numbers().stream()
+                .map(Lineage::root)
+                .distinct()
+                .toList();
         TrailStore common = new TrailStore(
                 vertx,
                 new SystemClock(),

@@ -4,11 +4,17 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.split.Division;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The part of the friends' feature that keeps a friendship and its copy together in a restore. */
+/** The part of the friends' feature that keeps a friendship and its copy together in a restore and in a split. */
 interface FriendsCauses extends Feature<Friends> {
+    @Override
+    default Division<Friends> division() {
+        return Friends.division();
+    }
+
     @Override
     default Causes<Friends> causes(List<Causes.Log<Friends>> group) {
         return (event, log) -> {

@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.Outbox;
 import io.windlass.kernel.signal.SharedMessage;
@@ -39,8 +40,8 @@ final class LiveDesk implements SignalDesk {
     /** The locations that a desk keeps for new leaders, of about 200 bytes each. */
     private static final int SENT_MAX = 32_000;
 
-    private final List<SentLocations> sent;
-    private final int partitions;
+    private List<SentLocations> sent;
+    private int partitions;
     private final LiveRules rules;
     private final Outbox<Integer> out;
     private final LiveSessions sessions = new LiveSessions();
@@ -77,17 +78,14 @@ final class LiveDesk implements SignalDesk {
         this.partitions = partitions;
         this.rules = rules;
         this.out = out;
-        int each = Math.max(SENT_MAX / partitions, FriendsFields.REPORTS_MAX);
-        this.sent = IntStream.range(0, partitions)
-                .mapToObj(index -> new SentLocations(() -> out.to(index), each))
-                .toList();
+        this.sent = nothingSent();
     }
 
     /** Opens a session that follows a user's friends within {@code radiusMetres}. */
     LiveSession open(int tenant, String name, double radiusMetres, LiveClient client) {
         LiveSession.User user = user(tenant, name);
         LiveSession session = sessions.add(number -> new LiveSession(number, user, radiusMetres, client));
-        join(session, user.home());
+        join(session, user.home(partitions));
         return session;
     }
 
@@ -112,7 +110,7 @@ final class LiveDesk implements SignalDesk {
         for (LocationReport report : reports) {
             LiveSession.User user = user(tenant, report.user().orElseThrow());
             publish(0, user, report.sighting(user.name(), nowNanos), report.accuracyMetres());
-            open.add(user.home());
+            open.add(user.home(partitions));
         }
         if (open.isEmpty()) {
             onAnswer.accept(accepted);
@@ -130,7 +128,7 @@ final class LiveDesk implements SignalDesk {
     private void publish(int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
         Runnable send = () -> tell(Signal.SEEN, client, user, sighting, accuracyMetres);
         send.run();
-        sent.get(user.home()).add(send);
+        sent.get(user.home(partitions)).add(user.slot(), send);
     }
 
     /** Changes the radius of a session. */
@@ -151,7 +149,7 @@ final class LiveDesk implements SignalDesk {
         if (sessions.find(session.number()) == session) {
             sessions.remove(session);
             for (int partition = 0; partition < partitions; partition++) {
-                if (session.isKnownTo(partition)) {
+                if (session.isKnownTo(partition, partitions)) {
                     out.to(partition).u8(Signal.LEAVE).u32(session.number());
                 }
             }
@@ -189,10 +187,10 @@ final class LiveDesk implements SignalDesk {
                     .forEach(friend -> tell(Signal.REPEATED, 0, user(tenant, friend.user()), friend, 0));
         });
         sessions.forEach(session -> {
-            if (session.isKnownTo(partition)) {
+            if (session.isKnownTo(partition, partitions)) {
                 join(session, partition);
             }
-            if (session.user().home() == partition) {
+            if (session.user().home(partitions) == partition) {
                 session.self().ifPresent(self -> tell(Signal.REPEATED, session.number(), session.user(), self, 0));
             }
         });
@@ -239,6 +237,24 @@ final class LiveDesk implements SignalDesk {
                 .toList();
         answered.forEach(this::close);
         questions.keySet().removeAll(answered);
+    }
+
+    @Override
+    public void split(int count) {
+        List<SentLocations> parents = sent;
+        partitions = count;
+        sent = nothingSent();
+        for (int i = 0; i < parents.size(); i++) {
+            parents.get(i).handOver(sent, i * count / parents.size(), count / parents.size());
+        }
+        sessions.forEach(session -> session.split(count));
+    }
+
+    private List<SentLocations> nothingSent() {
+        int each = Math.max(SENT_MAX / partitions, FriendsFields.REPORTS_MAX);
+        return IntStream.range(0, partitions)
+                .mapToObj(index -> new SentLocations(() -> out.to(index), each))
+                .toList();
     }
 
     private void seen(int partition, Source signals) {
@@ -312,7 +328,7 @@ final class LiveDesk implements SignalDesk {
     }
 
     private void tell(int kind, int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
-        Sink sink = out.to(user.home()).u8(kind).u32(client).u128(user.key());
+        Sink sink = out.to(user.home(partitions)).u8(kind).u32(client).u128(user.key());
         sink.u32(user.tenant());
         sighting.write(sink);
         sink.u16(accuracyMetres);
@@ -320,7 +336,7 @@ final class LiveDesk implements SignalDesk {
 
     private LiveSession.User user(int tenant, String name) {
         UserId id = new UserId(tenant, name);
-        return new LiveSession.User(tenant, name, id.key(), id.home(partitions));
+        return new LiveSession.User(tenant, name, id.key(), Slots.of(tenant, name));
     }
 
     private void queue(LiveSession session) {

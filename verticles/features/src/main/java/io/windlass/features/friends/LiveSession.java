@@ -4,6 +4,8 @@ import io.windlass.base.geo.Centre;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.friends.state.Sighting;
+import io.windlass.features.friends.state.UserId;
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.SharedMessage;
 import java.util.ArrayList;
@@ -62,7 +64,12 @@ final class LiveSession {
      * @param key a hash of tenant and id
      * @param home the index of the partition that the user belongs to
      */
-    record User(int tenant, String name, Id128 key, int home) {}
+    record User(int tenant, String name, Id128 key, int slot) {
+        /** The index of the user's partition. */
+        int home(int partitions) {
+            return Slots.partitionIndex(slot, partitions);
+        }
+    }
 
     LiveSession(int number, User user, double radiusMetres, LiveClient client) {
         this.number = number;
@@ -95,8 +102,14 @@ final class LiveSession {
     }
 
     /** Whether this session is subscribed at {@code partition}. */
-    boolean isKnownTo(int partition) {
-        return reach.isPresent() || partition == user.home();
+    boolean isKnownTo(int partition, int partitions) {
+        return reach.isPresent() || partition == user.home(partitions);
+    }
+
+    /** The group has so many partitions now, and each of them is joined anew. */
+    void split(int partitions) {
+        awaited.clear();
+        friends.values().forEach(friend -> friend.partition(new UserId(user.tenant(), friend.name()).home(partitions)));
     }
 
     /** Whether {@code sighting} is at least as recent as the user's last one. */

@@ -136,7 +136,10 @@ final class LocationEndpoints {
 
     private static Endpoint<Friends> erase() {
         return RecordEndpoint.delete(409, LOCATIONS_OF_USER, Endpoint.Scope.WRITE, "Deletes a user's location history")
-                .submits(EraseLocations.class, UserId.class);
+                .submits(
+                        EraseLocations.class,
+                        RecordEndpoint.result(UserId.class),
+                        (erase, request) -> Read.good(erase.intent()));
     }
 
     private static Endpoint<Friends> nearby() {

@@ -6,7 +6,7 @@ import io.windlass.kernel.signal.SharedMessage;
 /** A session's state for one friend. Used on the client's event loop. */
 final class NearFriend {
     private final String name;
-    private final int partition;
+    private int partition;
     private Sighting sighting;
     private SharedMessage message;
     private Reason reason = Reason.FAR;
@@ -38,6 +38,10 @@ final class NearFriend {
     /** The partition that publishes this friend's locations. */
     int partition() {
         return partition;
+    }
+
+    void partition(int index) {
+        partition = index;
     }
 
     Sighting sighting() {

@@ -3,7 +3,9 @@ package io.windlass.features.friends;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
+import io.windlass.kernel.endpoint.Slots;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,7 +37,7 @@ final class SentLocations {
     private long nowNanos;
 
     /** The receipt of {@code probe} covers the location. */
-    private record Sent(Runnable resend, int probe, long atNanos) {}
+    private record Sent(int slot, Runnable resend, int probe, long atNanos) {}
 
     private record Waiter(Consumer<Boolean> onEnd, int probe, long endNanos) {}
 
@@ -45,8 +47,8 @@ final class SentLocations {
     }
 
     /** Keeps a location. Beyond the limit the oldest one goes, and a request that waits for it fails. */
-    void add(Runnable resend) {
-        sent.add(new Sent(resend, nextProbe, nowNanos));
+    void add(int slot, Runnable resend) {
+        sent.add(new Sent(slot, resend, nextProbe, nowNanos));
         if (sent.size() > countMax) {
             int lost = sent.remove().probe;
             end(waiter -> waiter.probe - lost <= 0, false);
@@ -82,6 +84,24 @@ final class SentLocations {
         if (!sent.isEmpty() && nowNanos - probedNanos >= PROBE_NANOS) {
             probe();
         }
+    }
+
+    /** Gives everything to the {@code count} descendants of its partition, which are in {@code all} from {@code first} on. */
+    void handOver(List<SentLocations> all, int first, int count) {
+        List<SentLocations> descendants = all.subList(first, first + count);
+        descendants.forEach(one -> one.nowNanos = nowNanos);
+        for (Waiter waiter : waiters) {
+            int[] open = {count};
+            Consumer<Boolean> onEnd = isReceived -> {
+                if (open[0] > 0 && (--open[0] == 0 || !isReceived)) {
+                    open[0] = 0;
+                    waiter.onEnd.accept(isReceived);
+                }
+            };
+            // No probe yet: it must follow the locations.
+            descendants.forEach(one -> one.waiters.add(new Waiter(onEnd, one.nextProbe, waiter.endNanos)));
+        }
+        sent.forEach(one -> all.get(Slots.partitionIndex(one.slot, all.size())).add(one.slot, one.resend));
     }
 
     private void end(Predicate<Waiter> isOver, boolean isReceived) {

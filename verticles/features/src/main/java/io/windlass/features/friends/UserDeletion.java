@@ -11,6 +11,7 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -67,6 +68,7 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
                                             Principal.unrestricted(Principal.Kind.NODE, user.tenant()),
                                             UserRoutes.SIGN_OUT,
                                             user.userId()))
+                            .then(() -> eraseInRelatives(partitions))
                             .then(delete)
                     : delete.get();
         }
@@ -161,6 +163,20 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
         @Override
         public void evolve(Friends state, Moment moment) {
             state.forgetDeleted(cause.user().key());
+        }
+    }
+
+    private Step<Friends, Answer> eraseInRelatives(int partitions) {
+        return Plan.read(Route.at(0), new ReadLowest())
+                .then(first -> Lineage.generation(first) == 0
+                        ? Plan.done(Plan.OK)
+                        : new EraseLocations(user).inRelatives(first).begin(partitions));
+    }
+
+    private record ReadLowest() implements RowLookup<Friends, Integer> {
+        @Override
+        public Integer read(Friends committed, Moment now) {
+            return now.partition();
         }
     }
 }

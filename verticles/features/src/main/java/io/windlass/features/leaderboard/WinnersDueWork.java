@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard;
 
+import io.windlass.features.leaderboard.core.BoardDivision;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadCauses;
@@ -11,12 +12,17 @@ import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.split.Division;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /** The part of the leaderboards' feature that spans partitions, and announces the winners of a season. */
 interface WinnersDueWork extends ChannelFeature<Leaderboards> {
+    @Override
+    default Division<Leaderboards> division() {
+        return BoardDivision.rules();
+    }
 
     @Override
     default List<Errand<Leaderboards>> errands(Leaderboards committed) {

@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Glossary;
@@ -12,6 +13,7 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.nio.charset.StandardCharsets;
@@ -99,5 +101,18 @@ public final class PlacesFeature implements Feature<Businesses> {
         String all = name + "|" + latitude + "|" + longitude + "|" + address;
         var hash = Hashes.sha256Of128(all.getBytes(StandardCharsets.UTF_8));
         return new UUID(hash.high(), hash.low()).toString();
+    }
+
+    @Override
+    public Division<Businesses> division() {
+        return new Division<Businesses>()
+                .routed(FurtherCategory.ROWS, row -> home(row.key().business()))
+                .routed(Profile.ROWS, row -> home(row.id()))
+                .routed(Ownership.ROWS, row -> home(row.id()))
+                .routed(Business.ROWS, row -> home(row.id()));
+    }
+
+    private static Route home(Business.Id id) {
+        return Route.of(id.tenant(), id.businessId());
     }
 }

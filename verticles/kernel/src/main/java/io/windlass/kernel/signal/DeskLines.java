@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class DeskLines {
     private static final long BEAT_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private final Line[] lines;
+    private Line[] lines;
     private final Sender sender;
     private final SignalDesk desk;
     private boolean hasNews;
@@ -48,11 +48,7 @@ public final class DeskLines {
      * @param maker creates the desk
      */
     public DeskLines(int partitions, int start, Sender sender, Function<Outbox<Integer>, SignalDesk> maker) {
-        this.lines = new Line[partitions];
-        for (int i = 0; i < partitions; i++) {
-            lines[i] = new Line();
-            lines[i].line = start;
-        }
+        this.lines = lines(partitions, start);
         this.sender = sender;
         this.desk = maker.apply(this::to);
     }
@@ -123,5 +119,23 @@ public final class DeskLines {
         line.sent++;
         line.sentNanos = nowNanos;
         sender.send(partition, new SignalBatch(line.line, line.sent, signals));
+    }
+
+    /** Begins new lines to the partitions of a group that has split. They get what a new leader gets. */
+    public void split(int partitions, long nowNanos) {
+        lines = lines(partitions, lines[0].line);
+        desk.split(partitions);
+        for (int i = 0; i < partitions; i++) {
+            desk.changed(i, nowNanos);
+        }
+    }
+
+    private static Line[] lines(int partitions, int start) {
+        Line[] all = new Line[partitions];
+        for (int i = 0; i < partitions; i++) {
+            all[i] = new Line();
+            all[i].line = start;
+        }
+        return all;
     }
 }

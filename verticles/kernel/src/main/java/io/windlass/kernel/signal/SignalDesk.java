@@ -26,4 +26,7 @@ public interface SignalDesk {
 
     /** Runs periodic work. Called several times a second. */
     void turn(long nowNanos);
+
+    /** The group has split, and has so many partitions now. {@link #changed} follows for each. */
+    void split(int partitions);
 }

@@ -49,4 +49,13 @@ public record Fork(int generation, int partition, int partitions, long sequence)
     public boolean owns(Route route) {
         return route.partition(partitions).orElseThrow() == index();
     }
+
+    /**
+     * Whether this child takes a row of its parent that has a route. A row that lay elsewhere than its route says goes to
+     * the heir.
+     */
+    public boolean takes(Route route) {
+        int home = route.partition(partitions).orElseThrow();
+        return home / 2 == index() / 2 ? home == index() : isHeir();
+    }
 }

@@ -6,6 +6,7 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Follower;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Watch;
@@ -24,7 +25,9 @@ final class WatchRun<S> implements Watch {
 
     private final Questions questions;
     private final Feature<S> feature;
-    private final PartitionVerticle partition;
+    private final Route route;
+    private final Watcher<S> watcher;
+    private PartitionVerticle partition;
     private final Optional<Origin> origin;
     private final Consumer<List<Document>> onNews;
     private final Mailbox<Runnable> home;
@@ -37,12 +40,14 @@ final class WatchRun<S> implements Watch {
     WatchRun(
             Questions questions,
             Feature<S> feature,
-            PartitionVerticle partition,
+            Verb.Watching<S> watching,
             Optional<Origin> origin,
             Consumer<List<Document>> onNews) {
         this.questions = questions;
         this.feature = feature;
-        this.partition = partition;
+        this.route = watching.first().route();
+        this.watcher = watching.watcher();
+        this.partition = questions.groups().find(feature, route).orElseThrow();
         this.origin = origin;
         this.onNews = onNews;
         this.home = questions.callers().home();
@@ -59,13 +64,11 @@ final class WatchRun<S> implements Watch {
         if (watching.watcher() instanceof Follower<S> follower) {
             return new FollowRun<>(questions.vertx(), service, feature, follower, onNews).begin();
         }
-        PartitionVerticle partition =
-                questions.groups().find(feature, watching.first().route()).orElseThrow();
-        return new WatchRun<>(questions, feature, partition, Origin.of(request), onNews).begin(watching.watcher());
+        return new WatchRun<>(questions, feature, watching, Origin.of(request), onNews).begin();
     }
 
     /** Starts watching; the first update is delivered after this method returns. */
-    Watch begin(Watcher<S> watcher) {
+    Watch begin() {
         if (partition.isLocal()) {
             local = Optional.of(partition
                     .watches()
@@ -88,6 +91,8 @@ final class WatchRun<S> implements Watch {
         isWanted = true;
         if (local.isPresent()) {
             local.get().next();
+        } else if (!hasEnded && partition.hasEnded()) {
+            moveToChild();
         } else if (!hasEnded) {
             turn = relayed.isEmpty() ? RelaySessions.Turn.first() : turn.next();
             var task = new NextNews<>(feature, origin.orElseThrow(), turn);
@@ -96,6 +101,16 @@ final class WatchRun<S> implements Watch {
                     .get()
                     .of(partition, task, news -> news.ifPresentOrElse(this::tell, this::later), why -> later())
                     .startAt(relayed.map(RelayRun::node).orElse("")));
+        }
+    }
+
+    private void moveToChild() {
+        partition = questions.groups().find(feature, route).orElseThrow();
+        relayed = Optional.empty();
+        if (partition.hasEnded()) {
+            later();
+        } else {
+            begin();
         }
     }
 

@@ -2,6 +2,7 @@ package io.windlass.edge.node.signals;
 
 import io.vertx.core.internal.ContextInternal;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.DeskLines;
@@ -9,6 +10,7 @@ import io.windlass.kernel.signal.OpenDesk;
 import io.windlass.kernel.signal.SignalBatch;
 import io.windlass.kernel.signal.SignalDesk;
 import io.windlass.kernel.signal.Signals;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -29,6 +31,11 @@ public final class DeskRun implements OpenDesk {
 
     private final Feature<?> feature;
     private final SignalRoutes routes;
+    private final DeskAddress address;
+
+    /** The partitions that the lines lead to. */
+    private List<PartitionVerticle> partitions;
+
     private final ContextInternal loop;
     private final DeskLines lines;
     private final AtomicLong waitingBytes = new AtomicLong();
@@ -41,18 +48,16 @@ public final class DeskRun implements OpenDesk {
     private long roundNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
 
     /** Creates a desk bound to the calling event loop. */
-    DeskRun(DeskAddress address, Feature<?> feature, int partitions, SignalRoutes routes) {
+    DeskRun(DeskAddress address, Feature<?> feature, SignalRoutes routes) {
+        this.address = address;
+        this.partitions = routes.partitions(feature);
         this.feature = feature;
         this.routes = routes;
         this.loop = ContextInternal.current().unwrap();
         Signals<?> signals = feature.signals().orElseThrow();
-        this.lines = new DeskLines(
-                partitions,
-                1,
-                (partition, batch) -> routes.toView(feature, partition, address, batch),
-                out -> signals.desk(partitions, out));
+        this.lines = new DeskLines(partitions.size(), 1, this::send, out -> signals.desk(partitions.size(), out));
         loop.owner().setPeriodic(TURN_MILLIS, turn -> {
-            attempt(() -> lines.turn(nowNanos()));
+            attempt(this::turn);
             wake();
         });
     }
@@ -81,18 +86,32 @@ public final class DeskRun implements OpenDesk {
     }
 
     /** Queues a batch from a view, or drops it if the queue is full. Any thread. */
-    void take(int partition, SignalBatch batch) {
+    void take(int place, SignalBatch batch) {
         int bytes = batch.signals().length + BATCH_BYTES;
         if (waitingBytes.get() < WAITING_BYTES_MAX) {
             waitingBytes.addAndGet(bytes);
             loop.nettyEventLoop().execute(() -> {
                 waitingBytes.addAndGet(-bytes);
-                attempt(() -> lines.take(partition, batch, nowNanos()));
+                SignalRoutes.index(place, partitions)
+                        .ifPresent(index -> attempt(() -> lines.take(index, batch, nowNanos())));
                 wake();
             });
         } else {
             LiveMeters.LOST.increment();
         }
+    }
+
+    private void turn() {
+        List<PartitionVerticle> now = routes.partitions(feature);
+        if (now.size() > partitions.size()) {
+            partitions = now;
+            lines.split(now.size(), nowNanos());
+        }
+        lines.turn(nowNanos());
+    }
+
+    private void send(int index, SignalBatch batch) {
+        routes.toView(feature, partitions, index, address, batch);
     }
 
     private void flush() {

@@ -6,12 +6,14 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.KnownLeader;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.SignalBatch;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -22,7 +24,7 @@ import java.util.function.Function;
  * <pre>
  *   between nodes    to a view   0 u8 | feature text | partition u32 | desk u32, start u32 | batch
  *                    to a desk   1 u8 | partition u32 | desk u32, start u32 | batch
- *   partition        its index in the group
+ *   partition        its generation u16 | its index in the group u16
  *   batch            line u32 | number u32 | signals to the end
  * </pre>
  */
@@ -77,25 +79,35 @@ public final class SignalRoutes {
 
     private synchronized DeskRun open(Feature<?> feature) {
         DeskAddress address = new DeskAddress(network.node(), desks.size(), network.start());
-        DeskRun desk = new DeskRun(address, feature, partitions.apply(feature).size(), this);
+        DeskRun desk = new DeskRun(address, feature, this);
         desks.add(desk);
         return desk;
     }
 
-    /** The number of partitions that a feature's group has. */
-    int partitions(Feature<?> feature) {
-        return partitions.apply(feature).size();
+    /** The partitions that a feature's group has now. */
+    List<PartitionVerticle> partitions(Feature<?> feature) {
+        return partitions.apply(feature);
+    }
+
+    /** A partition as messages name it. */
+    private static int place(List<PartitionVerticle> group, int index) {
+        return Lineage.generation(group.get(0).settings().number()) << Short.SIZE | index;
+    }
+
+    /** The index of a place in {@code group}; empty if it is of another generation. */
+    static OptionalInt index(int place, List<PartitionVerticle> group) {
+        int index = group.isEmpty() ? -1 : place - place(group, 0);
+        return index >= 0 && index < group.size() ? OptionalInt.of(index) : OptionalInt.empty();
     }
 
     /** Sends a batch to the view of a partition, on whichever node that is. */
-    void toView(Feature<?> feature, int partition, DeskAddress desk, SignalBatch batch) {
-        PartitionVerticle replica = partitions.apply(feature).get(partition);
-        KnownLeader.Leader leader = replica.leadership().leader();
+    void toView(Feature<?> feature, List<PartitionVerticle> group, int index, DeskAddress desk, SignalBatch batch) {
+        KnownLeader.Leader leader = group.get(index).leadership().leader();
         if (leader.isHere()) {
-            view(feature, partition, replica).take(desk, batch);
+            view(feature, group, index).take(desk, batch);
         } else if (leader.node().isPresent()) {
             Sink head = new Sink(64).u8(TO_VIEW).text(feature.name());
-            send(leader.node().get(), head, partition, desk, batch);
+            send(leader.node().get(), head, place(group, index), desk, batch);
         }
     }
 
@@ -141,8 +153,9 @@ public final class SignalRoutes {
 
     private void arrived(Feature<?> feature, int partition, DeskAddress desk, SignalBatch batch) {
         List<PartitionVerticle> here = partitions.apply(feature);
-        if (partition < here.size() && here.get(partition).isLocal()) {
-            view(feature, partition, here.get(partition)).take(desk, batch);
+        OptionalInt index = index(partition, here);
+        if (index.isPresent() && here.get(index.getAsInt()).isLocal()) {
+            view(feature, here, index.getAsInt()).take(desk, batch);
         }
     }
 
@@ -152,8 +165,17 @@ public final class SignalRoutes {
         }
     }
 
-    private ViewRun<?> view(Feature<?> feature, int partition, PartitionVerticle replica) {
+    private ViewRun<?> view(Feature<?> feature, List<PartitionVerticle> group, int index) {
+        Place place = new Place(feature.name(), place(group, index));
+        ViewRun<?> known = views.get(place);
+        if (known != null) {
+            return known;
+        }
+        // The views of its ancestors have ended.
+        views.keySet().removeIf(one -> one.feature.equals(feature.name()) && one.partition < place(group, 0));
         return views.computeIfAbsent(
-                new Place(feature.name(), partition), place -> new ViewRun<>(feature, partition, replica, this));
+                place,
+                any -> new ViewRun<>(
+                        feature, group, index, (desk, batch) -> toDesk(place.partition, desk, batch), clock()));
     }
 }

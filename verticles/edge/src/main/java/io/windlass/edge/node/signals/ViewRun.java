@@ -5,9 +5,11 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.SignalBatch;
 import io.windlass.kernel.signal.ViewLines;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,7 +22,9 @@ final class ViewRun<S> {
     private final Feature<S> feature;
     private final int index;
     private final PartitionVerticle replica;
-    private final SignalRoutes routes;
+    private final int partitions;
+    private final ViewLines.Sender sender;
+    private final Clock clock;
     private Optional<Open> open = Optional.empty();
 
     /** One term of this node as the leader. */
@@ -33,11 +37,13 @@ final class ViewRun<S> {
      *
      * @param index the partition's index in its group
      */
-    ViewRun(Feature<S> feature, int index, PartitionVerticle replica, SignalRoutes routes) {
+    ViewRun(Feature<S> feature, List<PartitionVerticle> group, int index, ViewLines.Sender sender, Clock clock) {
         this.feature = feature;
         this.index = index;
-        this.replica = replica;
-        this.routes = routes;
+        this.replica = group.get(index);
+        this.partitions = group.size();
+        this.sender = sender;
+        this.clock = clock;
     }
 
     /** Queues a desk's batch; drops it if another node leads or the mailbox is full. Any thread. */
@@ -54,7 +60,7 @@ final class ViewRun<S> {
             return;
         }
         Open here = open.orElseGet(() -> begin(partition));
-        here.lines().take(desk, batch, routes.clock().epochNanos());
+        here.lines().take(desk, batch, clock.epochNanos());
         if (!isAwake) {
             isAwake = true;
             Vertx.currentContext().runOnContext(nothing -> flush());
@@ -64,8 +70,7 @@ final class ViewRun<S> {
     private Open begin(Partition partition) {
         Vertx vertx = Vertx.currentContext().owner();
         ViewLines lines = new ViewLines(
-                feature.signals().orElseThrow().view(partition.committed(feature), index, routes.partitions(feature)),
-                (desk, batch) -> routes.toDesk(index, desk, batch));
+                feature.signals().orElseThrow().view(partition.committed(feature), index, partitions), sender);
         long timer = vertx.setPeriodic(TURN_MILLIS, turn -> turn());
         Open begun = new Open(partition, lines, vertx, timer);
         open = Optional.of(begun);
@@ -76,7 +81,7 @@ final class ViewRun<S> {
         if (!replica.leadership().isHere()) {
             end();
         }
-        attempt(() -> open.ifPresent(here -> here.lines().turn(routes.clock().epochNanos())));
+        attempt(() -> open.ifPresent(here -> here.lines().turn(clock.epochNanos())));
     }
 
     private void flush() {

@@ -6,12 +6,15 @@ import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.locations.Trails;
+import io.windlass.kernel.split.Division;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -245,5 +248,35 @@ public final class Friends implements DeletedUser.Source {
     /** The ids of two friends. */
     public Pair pair(Friendship friendship) {
         return Pair.read(texts.get(friendship.pair()));
+    }
+
+    /** An erasure does not tell its user, so both children keep it. */
+    public static Division<Friends> division() {
+        return new Division<Friends>()
+                .routed(UserProfile.ROWS, row -> row.id().route())
+                .routed(DeletedUser.ROWS, row -> row.id().route())
+                .routed(Invitation.ROWS, row -> row.pair().toFirst())
+                .copied(Erasure.ROWS)
+                .by(Friends::divide, Friendship.ROWS, FriendCount.ROWS, Expiries.ROWS);
+    }
+
+    /** The child of the first user goes on deciding a friendship, and that of the second keeps a copy. */
+    private void divide(Fork fork) {
+        List<Friendship> all = new ArrayList<>();
+        friendships.forEach(all::add);
+        for (Friendship row : all) {
+            Pair pair = pair(row);
+            if (fork.owns(pair.toFirst())) {
+                continue;
+            }
+            if (fork.owns(pair.toSecond())) {
+                friendships.put(row.with(row.state().isFriendship() ? Friendship.State.COPY : Friendship.State.ENDED));
+                put(pair, sides(pair), true);
+            } else {
+                counters(pair, row.standing()).forEach(key -> count(key, -1));
+                put(pair, Expiries.Sides.NONE, true);
+                forget(pair);
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
@@ -21,5 +22,10 @@ public record UserId(
     /** The index of the partition that the user belongs to. */
     public int home(int partitions) {
         return Slots.partitionIndex(Slots.of(tenant, userId), partitions);
+    }
+
+    /** The route to the user's partition. */
+    public Route route() {
+        return Route.of(tenant, userId);
     }
 }

@@ -24,6 +24,10 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private Optional<Document> top = Optional.empty();
     private Optional<Entry> standing = Optional.empty();
     private long changes;
+
+    /** The counts begin anew in another view, such as that of a child after a split. */
+    private Optional<LeaderboardView> counted = Optional.empty();
+
     private long rises;
 
     /** The leaderboard as last seen; empty at first, and while it is deleted. */
@@ -56,6 +60,11 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     }
 
     private void look(LeaderboardView view, Leaderboard row, List<Document> news) {
+        if (counted.isEmpty() || !counted.get().equals(view)) {
+            counted = Optional.of(view);
+            changes = -1;
+            rises = 0;
+        }
         long now = view.changes(row);
         boolean isSameSeason = seen.isPresent() && seen.get().season() == row.season();
         if (now == changes && isSameSeason && seen.get().rules().equals(row.rules())) {

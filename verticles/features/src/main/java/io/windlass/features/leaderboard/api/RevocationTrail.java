@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
@@ -13,6 +14,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -128,8 +130,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                             return new Finding.Found<>(NumberKey.FOREIGN);
                         }
                         String user = revoked.cause().player().user();
-                        if (state.profiles()
-                                .isErasedAfter(state.leaderboard(board).tenant(), user, sequence)) {
+                        if (isHidden(state, state.leaderboard(board), user, sequence)) {
                             chain.sequences.remove(chain.sequences.size() - 1);
                         } else {
                             chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
@@ -138,5 +139,15 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                     },
                     Optional.of(() -> Plan.OK));
         }
+    }
+
+    /** After a split, both children have the earlier revocations of a spread leaderboard, and the user's shows them. */
+    private static boolean isHidden(Leaderboards state, Leaderboard row, String user, long sequence) {
+        return state.profiles().isErasedAfter(row.tenant(), user, sequence)
+                || (row.rules().isSpread()
+                        && state.forks
+                                .newest()
+                                .filter(fork -> sequence <= fork.sequence() && !fork.owns(Route.of(row.tenant(), user)))
+                                .isPresent());
     }
 }

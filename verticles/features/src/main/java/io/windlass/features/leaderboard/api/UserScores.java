@@ -70,6 +70,16 @@ final class UserScores {
                     : new PlayerCommand.RemovePlayer(player, Optional.of(season), isSpread);
         }
 
+        /** A name without a score does not tell its user, so both children of a split have kept it. */
+        boolean counts(int partitions) {
+            return !isSpread
+                    || !held.isNothing()
+                    || Route.of(player.tenant(), player.user())
+                                    .partition(partitions)
+                                    .orElseThrow()
+                            == partition;
+        }
+
         @Override
         public void write(DocumentWriter out) {
             out.text("id", player.leaderboard());
@@ -122,7 +132,9 @@ final class UserScores {
 
     private static Plan<Leaderboards> list(EndUser user) {
         return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
-                .map(all -> Answer.done(out -> out.list("scores", all)));
+                .map(all -> Answer.done(out -> out.list(
+                        "scores",
+                        all.stream().filter(one -> one.counts(partitions)).toList())));
     }
 
     private static Plan<Leaderboards> erase(EndUser user) {

@@ -201,6 +201,11 @@ public record Leaderboard(
         return (flags & CLAIMED) != 0;
     }
 
+    /** See {@link #twin}. */
+    public boolean isTwin() {
+        return (flags & TWIN) != 0;
+    }
+
     public boolean isDeleted() {
         return (flags & DELETED) != 0;
     }

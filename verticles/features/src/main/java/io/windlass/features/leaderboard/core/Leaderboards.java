@@ -23,6 +23,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.spi.ranks.SortedSets;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.NameIndex;
@@ -37,7 +38,7 @@ import java.util.Optional;
 /** The leaderboards of one partition. */
 public final class Leaderboards implements ChannelState {
     static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
-    private static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
+    static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
 
     public static final List<RowType<?>> TABLES = Keyspace.tablesAfter(
             Leaderboard.ROWS,
@@ -59,13 +60,14 @@ public final class Leaderboards implements ChannelState {
     public final NameIndex<Leaderboard> byName = new NameIndex<>(
             row -> Optional.of(leaderboard(row + 1L)).filter(one -> !one.isDeleted()), Leaderboard::tenant, this::idOf);
     public final Ranges ranges;
+    public final Forks forks;
     public final BoardNews news = new BoardNews(this);
     private final Rows<Leaderboard> leaderboards;
     private final Leaderboard.Finder finder;
 
     private final Rows<Season> seasons;
 
-    private final Rows<Score> scores;
+    final Rows<Score> scores;
     private final Rows<DecidedId> events;
     private final ByteStore bytes;
     private final LeaderboardView view;
@@ -88,6 +90,7 @@ public final class Leaderboards implements ChannelState {
      */
     public Leaderboards(TableSource source, SortedSets sets, Optional<Leaderboards> committed) {
         this.sets = sets;
+        this.forks = committed.isPresent() ? committed.get().forks : new Forks(source);
         this.leaderboards = source.rows(Leaderboard.ROWS);
         this.finder = new Leaderboard.Finder(source.rows(NAMES), leaderboards);
 

@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.ChannelTables;
 import io.windlass.kernel.channel.Channels;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
@@ -47,14 +48,25 @@ public final class Ranges {
      * The ranges of a leaderboard.
      *
      * @param bounds the lowest score of each range but the first, rising
-     * @param lowest the number of the group's lowest partition
+     * @param lowest the number of the group's lowest partition at the opening
+     * @param partitions their count at that time
      */
     public record Division(List<Long> bounds, int lowest, int partitions) {
-        int partition(long score, boolean isAscending) {
+        /** The partition of a score, in the generation of {@code asking}. After a split it is a child of the one before. */
+        int partition(long score, boolean isAscending, int asking) {
             int better = (int) bounds.stream()
                     .filter(bound -> (bound <= score) == isAscending)
                     .count();
-            return lowest + Math.min(better, better * partitions / (bounds.size() + 1));
+            int ranges = bounds.size() + 1;
+            return first(asking) + better * (Math.min(ranges, partitions) << splits(asking)) / ranges;
+        }
+
+        int first(int asking) {
+            return Lineage.in(Lineage.generation(asking), lowest);
+        }
+
+        int splits(int asking) {
+            return Lineage.generation(asking) - Lineage.generation(lowest);
         }
     }
 
@@ -95,8 +107,10 @@ public final class Ranges {
 
     /** The addresses to which the copies of a leaderboard may go. */
     public IntStream receivers(Leaderboard row) {
-        return division(row).stream()
-                .flatMapToInt(all -> IntStream.range(all.lowest, all.lowest + all.partitions))
+        return boards.find(row.number()).stream()
+                .flatMapToInt(
+                        board -> IntStream.range(0, board.division.partitions << board.division.splits(board.partition))
+                                .map(index -> board.division.first(board.partition) + index))
                 .map(partition -> ChannelAddress.of(partition, SYSTEM));
     }
 
@@ -116,16 +130,15 @@ public final class Ranges {
         RangedBoard board = boards.find(row.number()).orElseThrow();
         Score now = state.row(member).orElseThrow();
         Function<Score, Integer> range =
-                score -> board.division.partition(score.points().first(), row.isAscending());
+                score -> board.division.partition(score.points().first(), row.isAscending(), board.partition);
         Optional<Integer> owner = Optional.of(now).filter(Score::isRanked).map(range);
         Map<Integer, Integer> joined = new TreeMap<>();
         owner.ifPresent(to -> joined.put(to, 0));
         before.map(range).ifPresent(from -> joined.put(from, 0));
         if (before.isPresent() != owner.isPresent()) {
-            joined.put(board.division.lowest, owner.isPresent() ? 1 : -1);
+            joined.put(board.division.first(board.partition), owner.isPresent() ? 1 : -1);
         }
-        long index = (long) board.partition - board.division.lowest;
-        Held held = new Held(now.points(), index << SEQUENCE_BITS | now.reachedAt());
+        Held held = copy(now, Lineage.index(board.partition));
         Profile profile = state.profiles().of(row.in(now.season(), Leaderboard.NEVER), member);
         joined.forEach((to, count) -> {
             boolean isOwner = owner.equals(Optional.of(to));
@@ -141,6 +154,23 @@ public final class Ranges {
                             isOwner ? profile : Profile.NONE,
                             count));
         });
+    }
+
+    /** What the copy of a score holds if its user lives in the partition with this index. */
+    static Held copy(Score score, long index) {
+        return new Held(score.points(), index << SEQUENCE_BITS | (score.reachedAt() & ((1L << SEQUENCE_BITS) - 1)));
+    }
+
+    /** Gives this partition its number after a split. */
+    void moveTo(Leaderboard row, int partition) {
+        boards.find(row.number())
+                .ifPresent(old -> boards.put(new RangedBoard(old.leaderboard, old.opening, partition, old.division)));
+    }
+
+    /** Whether a score is in a range of this partition. */
+    boolean holds(Leaderboard row, Score score) {
+        RangedBoard board = boards.find(row.number()).orElseThrow();
+        return board.division.partition(score.points().first(), row.isAscending(), board.partition) == board.partition;
     }
 
     void store(Leaderboard row, RangeCommand.CopyScore copy) {

@@ -127,6 +127,11 @@ public final class Winners {
         return !byLeaderboard.between(row.number(), row.number(), 1).isEmpty();
     }
 
+    /** Reads committed rows only. */
+    boolean hasSpreadTallies() {
+        return !byOpening.between(1, Long.MAX_VALUE, 1).isEmpty();
+    }
+
     /** The commands that complete the tallies of this partition alone, or give up others. */
     public List<Command<Leaderboards>> due(Deadlines deadlines) {
         List<Command<Leaderboards>> due = new ArrayList<>();

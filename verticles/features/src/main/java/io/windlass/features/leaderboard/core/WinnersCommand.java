@@ -17,6 +17,12 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         return true;
     }
 
+    /** A split waits for the tallies. */
+    @Override
+    default boolean isContinuation() {
+        return true;
+    }
+
     private static Outcome<Leaderboards> loggedIf(boolean isNew, WinnersEvent event) {
         return isNew ? Outcome.logged(event) : Outcome.answered(Answer.done());
     }

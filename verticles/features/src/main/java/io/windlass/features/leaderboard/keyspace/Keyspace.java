@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The hashes and expiries of one partition. A deleted hash loses its name at once and its fields
@@ -252,6 +253,17 @@ public final class Keyspace {
         @Override
         public long memoryBytes() {
             return (long) byTenant.size() * ENTRY_BYTES;
+        }
+    }
+
+    /** Deletes the hashes and expiries that are not wanted. Works on committed rows. */
+    public void keep(Predicate<KeyRow> isWanted) {
+        // The last row fills the place of a removed one.
+        for (int place = (int) keys.count() - 1; place >= 0; place--) {
+            KeyRow row = keys.at(place);
+            if (!isWanted.test(row)) {
+                delete(row);
+            }
         }
     }
 }

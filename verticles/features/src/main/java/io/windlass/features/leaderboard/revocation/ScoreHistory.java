@@ -13,6 +13,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.NumberKey;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Property;
@@ -122,7 +123,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
 
     @Override
     public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
-        if (now.partition() != from.partition()) {
+        if (!Lineage.descends(now.partition(), from.partition())) {
             String detail = "the leaderboard has positions like " + now.position();
             return new Finding.Found<>(
                     new Malformed(LeaderboardFields.INVALID_POSITION, LeaderboardFields.FROM.name(), detail));

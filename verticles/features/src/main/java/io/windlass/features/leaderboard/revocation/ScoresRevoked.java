@@ -64,7 +64,7 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
                 restored().map(Points::second),
                 lost.first(),
                 state.season(cause.season()).ordinal(),
-                moment.position(cause.from()),
+                state.forks.ancestry(moment.partition()).partitionAt(cause.from()) + ":" + cause.from(),
                 cause.reason(),
                 moment.position(),
                 moment.timeNanos());

@@ -50,6 +50,9 @@ final class RangePage {
     }
 
     private Step<Leaderboards, RangePage> add(SpreadReaders.Slice slice, int next) {
+        if (slice.isOutdated()) {
+            return Plan.refuse(RankPages.OUTDATED);
+        }
         end = passed + slice.from();
         for (SpreadReaders.Keyed member : slice.members()) {
             if (entries.size() < limit) {

@@ -4,8 +4,11 @@ import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.NumberKey;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,7 +24,23 @@ import java.util.stream.Stream;
 public final class RankPages {
     static final Comparator<List<Long>> ORDER = Comparator.comparing(key -> key.toArray(Long[]::new), Arrays::compare);
 
+    /** Partitions break the ties of a spread leaderboard, so a split changes their order. */
+    static final Malformed OUTDATED = new Malformed(
+            FieldType.INVALID_FIELD,
+            "cursor",
+            "cursor is from before a split of the partitions: begin with the first page");
+
+    /** The place of the partition in a cursor. */
+    private static final int TIE = 3;
+
     private RankPages() {}
+
+    /** Whether a cursor of a spread leaderboard can go on after so many splits. */
+    static boolean isOf(int generation, NumberKey cursor) {
+        return generation == 0
+                || cursor.numbers().size() <= TIE
+                || cursor.numbers().get(TIE) / Lineage.PARTITIONS_MAX == generation;
+    }
 
     /** The place in one partition at which a page begins. */
     public static int start(Leaderboards state, Leaderboard board, int partition, NumberKey cursor) {

@@ -19,6 +19,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,12 @@ public final class SpreadFollower implements Follower<Leaderboards> {
     @Override
     public Plan<Leaderboards> next() {
         return partitions -> {
+            if (!seen.isEmpty() && seen.size() != partitions) {
+                // The group has split. Only the lowest partition's numbers are still compared.
+                Version lowest = seen(0);
+                seen = Collections.nCopies(
+                        partitions, new Version(lowest.name(), lowest.leaderboard(), lowest.season(), -1, 0));
+            }
             Map<Integer, AwaitVersion> polls = new TreeMap<>();
             IntStream.range(0, partitions).forEach(index -> polls.put(index, new AwaitVersion(seen(index))));
             return Plan.readEach(polls).then(found -> {

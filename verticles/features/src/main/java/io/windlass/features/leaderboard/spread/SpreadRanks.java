@@ -62,6 +62,9 @@ public final class SpreadRanks {
     }
 
     private Step<Leaderboards, Document> page(List<SpreadReaders.Slice> slices, int limit) {
+        if (slices.stream().anyMatch(SpreadReaders.Slice::isOutdated)) {
+            return Plan.refuse(RankPages.OUTDATED);
+        }
         var header = slices.stream()
                 .map(SpreadReaders.Slice::header)
                 .reduce(LeaderboardDocuments.Header::and)

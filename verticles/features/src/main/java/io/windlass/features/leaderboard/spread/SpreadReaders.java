@@ -10,6 +10,7 @@ import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.kernel.field.NumberKey;
+import io.windlass.kernel.lineage.Lineage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,15 +111,24 @@ final class SpreadReaders {
     record Keyed(List<Long> key, Entry entry) {}
 
     /** The members of this part that follow a cursor, and the number before them. */
-    record Slice(Header header, int from, List<Keyed> members) {}
+    record Slice(Header header, int from, List<Keyed> members) {
+        /** Whether the cursor is from before a split. */
+        boolean isOutdated() {
+            return from < 0;
+        }
+    }
 
     record ReadSlice(int partition, NumberKey cursor, int limit) implements Reader<Slice> {
         @Override
         public Slice read(Leaderboards state, Leaderboard there) {
-            int from = RankPages.start(state, there, partition, cursor);
+            if (!RankPages.isOf(state.forks.generation(), cursor)) {
+                return new Slice(Header.of(state, there), -1, List.of());
+            }
+            int tie = state.forks.generation() * Lineage.PARTITIONS_MAX + partition;
+            int from = RankPages.start(state, there, tie, cursor);
             List<Keyed> members = new ArrayList<>();
             for (Entry entry : state.view().read(there, from, limit)) {
-                members.add(new Keyed(state.view().sortKey(there, partition, from + members.size()), entry));
+                members.add(new Keyed(state.view().sortKey(there, tie, from + members.size()), entry));
             }
             return new Slice(Header.of(state, there), from, members);
         }

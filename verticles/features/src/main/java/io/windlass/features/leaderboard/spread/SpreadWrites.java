@@ -46,7 +46,8 @@ public final class SpreadWrites {
                     ? state.ranges
                             .receivers(there)
                             .mapToObj(to -> new SentCopy(to, state.channels().sent(to)))
-                    : known.stream();
+                    : known.stream()
+                            .filter(copy -> state.ranges.receivers(there).anyMatch(to -> to == copy.to));
             return sent.filter(copy -> state.channels().confirmed(copy.to) < copy.number)
                     .toList();
         }

@@ -1,0 +1,115 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Spread;
+import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.split.Division;
+import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.table.RowType;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Divides the leaderboards in a split. Both children keep the numbers of all leaderboards and seasons, so handles and
+ * old events keep their meaning. A child deletes the keys of its sibling, and their rows are freed as after any deletion.
+ * Of a spread leaderboard it drops the members of its sibling at once.
+ */
+public final class BoardDivision {
+    private final Leaderboards state;
+    private final Fork fork;
+
+    /** The seasons and twins of the spread leaderboards, by number. */
+    private final Map<Long, Leaderboard> spreadSeasons = new HashMap<>();
+
+    private BoardDivision(Leaderboards state, Fork fork) {
+        this.state = state;
+        this.fork = fork;
+    }
+
+    /** The rules of all tables. The tally of a spread season goes round the partitions, so it must end first. */
+    public static Division<Leaderboards> rules() {
+        return Ranges.CHANNELS
+                .divide(new Division<Leaderboards>())
+                .awaiting(state -> !state.winners().hasSpreadTallies())
+                .copied(
+                        Leaderboards.NAMES,
+                        Leaderboards.EVENTS,
+                        Spread.ROWS,
+                        Season.ROWS,
+                        ClosedSeason.ROWS,
+                        Profiles.Erasure.ROWS)
+                .copied(Lifecycle.Successor.ROWS, Lifecycle.SpreadChange.ROWS, Lifecycle.SeasonTie.ROWS)
+                .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
+                .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
+                .inherited(Ranges.SeasonTotal.ROWS)
+                .by(
+                        (state, fork) -> state.keys().keep(row -> fork.takes(route(state, row.tenant(), row.id()))),
+                        Keyspace.tablesAfter().toArray(RowType<?>[]::new))
+                .by(
+                        (state, fork) -> new BoardDivision(state, fork).divide(),
+                        Leaderboard.ROWS,
+                        Lifecycle.Zone.ROWS,
+                        Remains.Rest.ROWS,
+                        Ranges.RangedBoard.ROWS,
+                        Score.ROWS,
+                        Profiles.PlayerName.ROWS,
+                        Profiles.ScoreMetadata.ROWS);
+    }
+
+    private static Route home(Leaderboards state, long leaderboard) {
+        Leaderboard row = state.leaderboard(leaderboard);
+        return route(state, row.tenant(), state.idOf(row));
+    }
+
+    private static Route route(Leaderboards state, int tenant, String key) {
+        return KeyRule.of(state).orElse(KeyRule.COLONS).route(tenant, key);
+    }
+
+    private void divide() {
+        for (long number = 1; number <= state.count(); number++) {
+            Leaderboard row = state.leaderboard(number);
+            state.ranges.moveTo(row, fork.partition());
+            if (row.isDeleted()) {
+                continue;
+            }
+            if (row.rules().isSpread()) {
+                addSeasons(row);
+            } else if (!fork.takes(home(state, number))) {
+                state.lifecycle().delete(row);
+            }
+        }
+        // The last row fills the place of a removed one.
+        for (int place = (int) state.scores.count() - 1; place >= 0; place--) {
+            Leaderboard board = spreadSeasons.get((long) Score.season(state.scores.wordAt(place, Score.OWNERS)));
+            if (board != null) {
+                divide(board, state.row(state.view().member(place)).orElseThrow());
+            }
+        }
+    }
+
+    private void addSeasons(Leaderboard row) {
+        for (Season season : state.seasons(row, Integer.MAX_VALUE)) {
+            Leaderboard then = row.in(season.number(), Leaderboard.NEVER);
+            spreadSeasons.put(then.season(), then);
+            if (row.isRanged()) {
+                spreadSeasons.put(then.twin().season(), then.twin());
+            }
+        }
+    }
+
+    private void divide(Leaderboard board, Score score) {
+        Route user = Route.of(board.tenant(), state.userOf(score));
+        if (board.isTwin() ? !state.ranges.holds(board, score) : !fork.takes(user)) {
+            state.profiles().removeName(new Profiles.Holder(board.number(), board.nameKey(score.member())));
+            state.purge(score);
+        } else if (board.isTwin()) {
+            state.scores.put(score.having(
+                    Ranges.copy(score, user.partition(fork.partitions()).orElseThrow())));
+        }
+    }
+}
