@@ -12,6 +12,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.ranks.SortedSets;
@@ -40,16 +41,21 @@ public final class Engines {
     private volatile IntFunction<Optional<EventSink>> webhooks = partition -> Optional.empty();
 
     /** Starts connecting in the background. */
-    public Engines(NodeConfig config, Vertx vertx) {
+    public Engines(NodeConfig config, Vertx vertx, NodeService service) {
         this.partitions = config.groups().of(GroupKind.LIVE).partitions();
-        this.kafka = config.kafka().map(settings -> KafkaSink.start(vertx, settings));
-        this.ledger = config.ledger().map(settings -> KafkaSink.start(vertx, settings));
+        this.kafka = config.kafka()
+                .map(settings -> KafkaSink.start(vertx, settings))
+                .map(sink -> new HeirFirst(sink, service));
+        this.ledger = config.ledger()
+                .map(settings -> KafkaSink.start(vertx, settings))
+                .map(sink -> new HeirFirst(sink, service));
         this.business = config.businessEvents()
                 .map(settings -> KafkaSink.start(
                         vertx,
                         settings,
                         true,
-                        type -> config.exportsAllSystems() || WalletFeature.BUSINESS_EVENTS.contains(type)));
+                        type -> config.exportsAllSystems() || WalletFeature.BUSINESS_EVENTS.contains(type)))
+                .map(sink -> new HeirFirst(sink, service));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
         this.mirror = redis.map(client ->
@@ -72,7 +78,7 @@ public final class Engines {
     public void announce(NodeService service, List<Feature<?>> features, Outside outside) {
         webhooks = partition -> find(features, WebhooksFeature.class)
                 .flatMap(hooks -> find(features, WalletFeature.class)
-                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, partition - 1)));
+                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, Lineage.index(partition))));
     }
 
     static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {

@@ -11,7 +11,7 @@ record FindStart<S>(long sinceNanos, long noted) implements Lookup<S, Long> {
     public Finding<S> ask(S committed, Moment now, Consumer<Long> found) {
         long start = noted > 0 ? sinceNanos : Math.max(sinceNanos, now.timeNanos() - WebhookSink.FIRST_LOOK_BACK_NANOS);
         return new Finding.Traced<>(log -> {
-            long sequence = Math.max(noted, log.until(start - 1));
+            long sequence = Math.max(Math.max(noted, log.ancestry().publishedAfter()), log.until(start - 1));
             return state -> Lookup.done(found, sequence);
         });
     }

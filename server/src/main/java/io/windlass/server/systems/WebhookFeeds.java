@@ -10,6 +10,7 @@ import io.windlass.features.webhooks.WebhookTotals;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.job.Wakeups;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.rule.Deadlines;
@@ -74,7 +75,7 @@ final class WebhookFeeds {
 
         Feeding(PartitionVerticle host) {
             this.host = host;
-            this.index = host.settings().number() - 1;
+            this.index = Lineage.index(host.settings().number());
             this.feed = new WebhookFeed(index);
         }
 

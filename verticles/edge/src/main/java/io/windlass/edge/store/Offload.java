@@ -2,6 +2,7 @@ package io.windlass.edge.store;
 
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.backup.ColdFiles;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.log.SealedSegment;
@@ -84,9 +85,13 @@ public final class Offload {
     /** Writes a damaged record again from its copy in the store. Any thread that may wait. */
     public void repair(String record) throws IOException {
         ObjectStore store = stores.at(place);
-        for (ObjectStore.Listed object : store.list(node + "/" + record.replace(StoredFile.ENDING, ""))) {
-            if (object.key().endsWith(RECORD)) {
-                records.repair(record, store.get(object.key()).orElseThrow());
+        int partition = StoredFile.partitionOf(record);
+        for (int generation = 0; generation <= Lineage.generation(partition); generation++) {
+            String path = StoredFile.in(Lineage.in(generation, partition), record.replace(StoredFile.ENDING, ""));
+            for (ObjectStore.Listed object : store.list(node + "/" + path)) {
+                if (object.key().endsWith(RECORD)) {
+                    records.repair(record, store.get(object.key()).orElseThrow());
+                }
             }
         }
     }

@@ -28,6 +28,8 @@ record StoredFile(String path, String place, String folder, List<StoredChunk> ch
     /** The ending that the record has after the name of its file. */
     static final String ENDING = ".stored";
 
+    static final String PARTITIONS = StoredView.ARCHIVE + "partitions";
+
     private static final String FORMAT = "windlass-stored 1";
     private static final int HEAD_LINES = 4;
 
@@ -61,5 +63,15 @@ record StoredFile(String path, String place, String folder, List<StoredChunk> ch
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         String sum = HexFormat.of().toHexDigits(Hashes.crc32c(bytes, 0, bytes.length));
         return (text + sum + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The partition that has a file. */
+    static int partitionOf(String path) {
+        return Integer.parseInt(path.split("/", 4)[2]);
+    }
+
+    /** The path of the same file in another partition. */
+    static String in(int partition, String path) {
+        return PARTITIONS + "/" + partition + "/" + path.split("/", 4)[3];
     }
 }

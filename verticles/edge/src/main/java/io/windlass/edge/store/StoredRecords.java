@@ -1,6 +1,7 @@
 package io.windlass.edge.store;
 
 import io.windlass.edge.disk.FileDisk;
+import io.windlass.edge.disk.FileView;
 import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ import java.util.Optional;
  *   delete   note the folder -> the record goes ......... later: the objects go -> the note goes
  * </pre>
  *
- * <p>After a crash at any step, a noted folder that its file's record does not name is garbage.
+ * <p>After a crash at any step, a noted folder that no record names is garbage.
  */
 final class StoredRecords {
     private static final String NOTES = StoredView.ARCHIVE + "leftovers";
@@ -106,15 +107,27 @@ final class StoredRecords {
         List<StoredFile> all = new ArrayList<>();
         for (String name : disk.list(NOTES)) {
             StoredFile noted = StoredFile.read(disk, NOTES + "/" + name).orElseThrow();
-            if (StoredFile.read(disk, noted.path() + StoredFile.ENDING)
-                    .filter(live -> live.folder().equals(noted.folder()))
-                    .isPresent()) {
+            if (isNamed(noted)) {
                 forget(noted);
             } else {
                 all.add(noted);
             }
         }
         return all;
+    }
+
+    /** The children of a split have the records of their parent, under their own numbers. */
+    private boolean isNamed(StoredFile noted) throws IOException {
+        for (String directory : new FileView(disk.root()).directories(StoredFile.PARTITIONS)) {
+            if (directory.matches("[0-9]+")
+                    && StoredFile.read(
+                                    disk, StoredFile.in(Integer.parseInt(directory), noted.path()) + StoredFile.ENDING)
+                            .filter(live -> live.folder().equals(noted.folder()))
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String noteOf(StoredFile file) {

@@ -126,4 +126,8 @@ public final class StreamThread<S> {
         thread = Optional.empty();
         return true;
     }
+
+    boolean reads(List<Service.Tail> present) {
+        return tails.equals(present);
+    }
 }

@@ -13,16 +13,17 @@ public final class StreamThreads {
     private final Map<Feature<?>, StreamThread<?>> threads = new ConcurrentHashMap<>();
 
     /**
-     * The thread of a feature; empty before its partitions are served.
+     * The thread of a feature; empty before its partitions are served, and a new one after they have split.
      *
      * @param replies the memory of which streams take a share
      */
     @SuppressWarnings("unchecked") // Each thread is kept under its own feature.
     public <S> Optional<StreamThread<S>> of(Feature<S> feature, Service service, MemoryPool replies) {
-        List<Service.Tail> tails = service.tails(feature);
-        return tails.isEmpty()
-                ? Optional.empty()
-                : Optional.of((StreamThread<S>)
-                        threads.computeIfAbsent(feature, any -> new StreamThread<>(feature, tails, replies)));
+        return Optional.ofNullable((StreamThread<S>) threads.compute(feature, (any, known) -> {
+            List<Service.Tail> tails = service.tails(feature);
+            return tails.isEmpty() || (known != null && known.reads(tails))
+                    ? known
+                    : new StreamThread<>(feature, tails, replies);
+        }));
     }
 }

@@ -24,7 +24,8 @@ record LogStretch(List<Row> rows, Place end, long expired) {
     static Function<Webhooks, LogStretch> read(LoggedEvents<Webhooks> log, Place from, long last, boolean hasDerived) {
         IntPredicate isSkipped = type -> !hasDerived && !AnnouncedEvents.TYPES.contains(type);
         List<LoggedEvents.Facts<Webhooks>> found = new ArrayList<>();
-        long first = Math.min(last + 1, Math.max(from.sequence() + 1, log.oldest()));
+        long after = Math.max(from.sequence(), log.ancestry().publishedAfter());
+        long first = Math.min(last + 1, Math.max(after + 1, log.oldest()));
         long next = first;
         while (next <= last && found.size() < READ_MAX && next - first < SKIPPED_MAX) {
             next = log.readFacts(next, READ_MAX - found.size(), isSkipped, found::add);
@@ -37,12 +38,12 @@ record LogStretch(List<Row> rows, Place end, long expired) {
                 List<BusinessEvent> events = before < last ? facts.events().apply(state) : List.of();
                 for (int i = before == from.sequence() ? from.rows() : 0; i < events.size(); i++) {
                     rows.add(new Row(
-                            new Place(from.partition(), before, i),
+                            new Place(facts.moment().partition(), before, i),
                             facts.moment().timeNanos(),
                             events.get(i)));
                 }
             }
-            return new LogStretch(rows, end, first - 1 - from.sequence());
+            return new LogStretch(rows, end, first - 1 - after);
         };
     }
 }

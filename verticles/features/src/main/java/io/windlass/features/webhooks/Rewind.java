@@ -11,6 +11,7 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,22 +58,43 @@ record Rewind(
         if (!texts.stream().allMatch(text -> text.matches(PLACE))) {
             return Read.bad(FieldType.INVALID_FIELD, "position", "position must have the form 1:18,2:7");
         }
-        return Read.good(partitions -> Plan.readAll(partitions, new FindPlace(startAtNanos))
-                .then(ends -> submit(
-                        texts.isEmpty() ? ends : texts.stream().map(Place::of).toList(), ends)));
+        List<Place> places = texts.stream().map(Place::of).toList();
+        return Read.good(partitions -> places.isEmpty()
+                ? Plan.readAll(partitions, new FindPlace(startAtNanos)).then(this::submit)
+                : Plan.readAll(partitions, new FindEnds()).then(ends -> submit(places, ends)));
     }
 
-    private Plan.Step<Webhooks, Answer> submit(List<Place> places, List<Place> ends) {
+    private Plan.Step<Webhooks, Answer> submit(List<Place> places, List<List<Place>> ends) {
         for (Place place : places) {
             if (ends.stream()
+                    .flatMap(List::stream)
                     .noneMatch(end -> end.partition() == place.partition()
                             && end.earlier(place).equals(place))) {
                 return Plan.refuse(new Malformed(
                         Malformed.UNKNOWN_POSITION,
                         "position",
-                        "there is no event at " + place.text() + ": the newest are " + Place.cut(ends)));
+                        "there is no event at " + place.text() + ": the newest are "
+                                + Place.cut(ends.stream().map(own -> own.get(0)).toList())));
             }
         }
+        return submit(places);
+    }
+
+    private Plan.Step<Webhooks, Answer> submit(List<Place> places) {
         return Plan.submit(Route.lowest(webhook.tenant()), new WebhooksCommand.RewindCursor(webhook, places));
+    }
+
+    /** Finds the end of a partition's log, and then those of its ancestors. */
+    record FindEnds() implements Lookup<Webhooks, List<Place>> {
+        @Override
+        public Finding<Webhooks> ask(Webhooks committed, Moment now, Consumer<List<Place>> found) {
+            return new Finding.Traced<>(log -> {
+                List<Place> ends = new ArrayList<>(List.of(new Place(now.partition(), now.sequence(), 0)));
+                log.ancestry()
+                        .ends()
+                        .forEach(end -> ends.add(new Place(log.ancestry().partitionAt(end), end, 0)));
+                return state -> Lookup.done(found, ends);
+            });
+        }
     }
 }

@@ -174,7 +174,7 @@ public final class WebhookFeed {
                 continue;
             }
             if (messages.size() == share || chars >= MOVE_CHARS_MAX) {
-                to = row.before();
+                to = row.before().on(end.partition());
                 break;
             }
             String data = JsonText.of(row.event().data());

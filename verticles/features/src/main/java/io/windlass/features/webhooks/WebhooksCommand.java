@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
@@ -246,6 +247,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                             .filter(one -> one.number() == number)
                             .isEmpty()
                     || cursor.version() != version
+                    || Lineage.generation(to.partition()) != Lineage.generation(moment.partition())
                     || !cursor.place(to.partition()).equals(from)) {
                 return Outcome.answered(Answer.done());
             }

@@ -4,6 +4,7 @@ import io.windlass.base.retry.Backoff;
 import io.windlass.features.webhooks.Delivery.Status;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -277,8 +278,9 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     record CursorRewound(WebhooksCommand.RewindCursor cause) implements WebhooksEvent {
         @Override
         public void evolve(Webhooks state, Moment moment) {
-            state.cursors.put(
-                    state.cursor(cause.webhook()).backTo(cause.places()).started(moment, false));
+            state.cursors.put(state.cursor(cause.webhook())
+                    .backTo(Place.in(Lineage.generation(moment.partition()), cause.places()))
+                    .started(moment, false));
         }
 
         @Override

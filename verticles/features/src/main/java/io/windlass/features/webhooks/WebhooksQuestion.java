@@ -2,6 +2,7 @@ package io.windlass.features.webhooks;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
@@ -110,19 +111,19 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             return Finding.found(
-                    committed
-                            .webhooks
-                            .find(webhook)
-                            .map(one -> progress(one, committed, Math.max(askedAtNanos, now.timeNanos()))),
+                    committed.webhooks.find(webhook).map(one -> progress(one, committed, now)),
                     WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
 
-        private Progress progress(Webhook found, Webhooks state, long nowNanos) {
+        private Progress progress(Webhook found, Webhooks state, Moment now) {
+            long nowNanos = Math.max(askedAtNanos, now.timeNanos());
             var pending = state.index.pending(found.number());
             Cursor cursor = state.cursor(webhook)
-                    .backTo(pending.stream()
-                            .flatMap(one -> one.before().stream())
-                            .toList());
+                    .backTo(Place.in(
+                            Lineage.generation(now.partition()),
+                            pending.stream()
+                                    .flatMap(one -> one.before().stream())
+                                    .toList()));
             long lagNanos = nowNanos - state.index.oldestNanos(found.number()).orElse(nowNanos);
             Tally tally = state.tally(webhook);
             return new Progress(

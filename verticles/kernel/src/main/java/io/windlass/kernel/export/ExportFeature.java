@@ -63,6 +63,6 @@ public final class ExportFeature implements Feature<Exports> {
     /** A sink's position is the same point in the log of both children. */
     @Override
     public Division<Exports> division() {
-        return new Division<Exports>().copied(Exports.ROWS);
+        return new Division<Exports>().copied(Exports.ROWS).awaiting(Exports::isSettled);
     }
 }

@@ -4,6 +4,9 @@ import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The position of each sink in the events of a partition, a row for each sink: 0 number, 1
@@ -13,6 +16,7 @@ public final class Exports {
     static final RowType<Reached> ROWS = new Layout();
 
     private final Rows<Reached> rows;
+    private final List<BooleanSupplier> exporters = new ArrayList<>();
 
     /** The last sequence that a sink has received. */
     record Reached(long sink, long sequence) {}
@@ -54,5 +58,14 @@ public final class Exports {
         public Reached read(long[] words, int at) {
             return new Reached(words[at], words[at + 1]);
         }
+    }
+
+    /** Lets a split wait while an exporter of this replica has sent more than it has logged. */
+    public void settleWith(BooleanSupplier isSettled) {
+        exporters.add(isSettled);
+    }
+
+    boolean isSettled() {
+        return exporters.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 }

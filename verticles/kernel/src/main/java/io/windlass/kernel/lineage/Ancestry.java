@@ -24,8 +24,7 @@ public record Ancestry(int partition, List<Long> ends) {
 
     /** Whether this log has the event at a position, now or later. */
     public boolean has(int writer, long sequence) {
-        int generation = Lineage.generation(writer);
-        return Lineage.descends(partition, writer) && (generation >= ends.size() || sequence <= ends.get(generation));
+        return Lineage.descends(partition, writer) && sequence <= endOf(writer);
     }
 
     /**
@@ -38,5 +37,11 @@ public record Ancestry(int partition, List<Long> ends) {
             generation--;
         }
         return generation == 0 ? 0 : ends.get(generation - 1);
+    }
+
+    /** The last sequence that this partition or an ancestor has logged; {@link Long#MAX_VALUE} for itself. */
+    public long endOf(int writer) {
+        int generation = Lineage.generation(writer);
+        return generation < ends.size() ? ends.get(generation) : Long.MAX_VALUE;
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
@@ -8,6 +9,9 @@ import java.util.function.LongConsumer;
 
 /** Delivers the notices of committed events to an external system. */
 public interface EventSink {
+    /** The position of a sink that has to be asked again. */
+    long UNKNOWN = -1;
+
     /**
      * A notice and where it comes from.
      *
@@ -40,6 +44,11 @@ public interface EventSink {
      */
     default void reached(int partition, long noted, LongConsumer onKnown) {
         onKnown.accept(noted);
+    }
+
+    /** Like {@link #reached}, for a sink that tells inherited events apart. It may report {@link #UNKNOWN}. */
+    default void resume(Ancestry log, long noted, LongConsumer onKnown) {
+        reached(log.partition(), noted, onKnown);
     }
 
     /**

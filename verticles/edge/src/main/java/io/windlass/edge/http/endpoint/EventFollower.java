@@ -95,12 +95,7 @@ public final class EventFollower<S> {
             onEnd.run();
             return;
         }
-        if (thread.isEmpty() && filter.isPresent()) {
-            thread = handler.shared()
-                    .streams()
-                    .of(handler.call().feature(), handler.call().service(), handler.replies());
-            thread.ifPresent(own -> own.open(filter.get()));
-        }
+        filter.ifPresent(this::followPartitions);
         pages.ask(
                 query,
                 (page, reply) -> {
@@ -115,6 +110,17 @@ public final class EventFollower<S> {
                         fail(problem);
                     }
                 });
+    }
+
+    private void followPartitions(EventFilter<S> own) {
+        Optional<StreamThread<S>> present = handler.shared()
+                .streams()
+                .of(handler.call().feature(), handler.call().service(), handler.replies());
+        if (!present.equals(thread)) {
+            thread.ifPresent(StreamThread::close);
+            thread = present;
+            thread.ifPresent(next -> next.open(own));
+        }
     }
 
     private void after(ListedRows page) {

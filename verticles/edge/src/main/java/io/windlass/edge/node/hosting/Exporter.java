@@ -25,12 +25,21 @@ final class Exporter {
     /** The pause between two questions to a sink that wants nothing. */
     private static final long IDLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final long UNKNOWN = -1;
+    /** A split waits this long for a frame that is on its way. */
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long UNKNOWN = EventSink.UNKNOWN;
 
     private final EventSink sink;
     private final Loop loop;
     private final KnownLeader leadership;
     private long taken = UNKNOWN;
+    /** The end of the last frame that the sink has acknowledged to this leader. */
+    private long acknowledged;
+
+    private long sendingSinceNanos;
+    private boolean isSending;
+    private boolean isAwaited;
     private int failedSends;
     private int idleLooks;
 
@@ -49,8 +58,14 @@ final class Exporter {
 
     /** Exports any new events, unless an export is in progress. */
     void look(Partition partition) {
+        if (!isAwaited) {
+            isAwaited = true;
+            partition.committed(ExportFeature.ONLY).settleWith(() -> isSettled(partition));
+        }
         if (!isBusy) {
             next(partition);
+        } else if (partition.isPaused()) {
+            noteAcknowledged(partition);
         }
     }
 
@@ -68,12 +83,16 @@ final class Exporter {
             return;
         }
         isBusy = false;
+        isSending = false;
         if (!leadership.isHere()) {
             taken = UNKNOWN;
+            acknowledged = 0;
             return;
         }
-        if (taken == UNKNOWN) {
-            ask(partition, partition.committed(ExportFeature.ONLY).reached(sink.number()));
+        if (partition.isPaused() || !partition.isDivided()) {
+            noteAcknowledged(partition);
+        } else if (taken == UNKNOWN) {
+            ask(partition, noted(partition));
         } else if (sink.isIdle()) {
             if (taken < partition.committed().sequence()) {
                 isBusy = true;
@@ -81,6 +100,8 @@ final class Exporter {
             }
         } else if (taken < partition.committed().sequence()) {
             isBusy = true;
+            isSending = true;
+            sendingSinceNanos = System.nanoTime();
             partition.events().behind(taken, sink.takesBusinessEvents(), batch -> send(partition, batch));
         } else if (isBehind) {
             isBehind = false;
@@ -96,8 +117,8 @@ final class Exporter {
         isBusy = true;
         isBehind = true;
         long newest = partition.committed().sequence();
-        sink.reached(
-                partition.committed().partition(),
+        sink.resume(
+                partition.events().ancestry(),
                 noted,
                 known -> loop.execute(() -> {
                     taken = sink.isIdle() ? newest : known;
@@ -108,6 +129,11 @@ final class Exporter {
     private void send(Partition partition, EventFeed.Batch batch) {
         if (batch.notices().isEmpty()) {
             taken = batch.last();
+            // Other partitions wait until the inherited events are noted.
+            if (partition.events().ancestry().partitionAt(noted(partition) + 1)
+                    != partition.committed().partition()) {
+                noteLater(partition);
+            }
             next(partition);
             return;
         }
@@ -116,10 +142,12 @@ final class Exporter {
                 isDone -> loop.execute(() -> {
                     if (isDone) {
                         taken = batch.last();
+                        acknowledged = taken;
                         failedSends = 0;
                         noteLater(partition);
                         next(partition);
                     } else {
+                        isSending = false;
                         loop.schedule(() -> ask(partition, taken), BACKOFF.nanos(++failedSends));
                     }
                 }));
@@ -138,5 +166,23 @@ final class Exporter {
             partition.submit(ExportFeature.ONLY, new Advance(sink.number(), taken), done -> {});
             partition.tick();
         }
+    }
+
+    private long noted(Partition partition) {
+        return partition.committed(ExportFeature.ONLY).reached(sink.number());
+    }
+
+    /** The children of a split go on from the logged position. */
+    private void noteAcknowledged(Partition partition) {
+        if (acknowledged > noted(partition)) {
+            loop.execute(() -> {
+                partition.submit(ExportFeature.ONLY, new Advance(sink.number(), acknowledged), done -> {});
+                partition.tick();
+            });
+        }
+    }
+
+    private boolean isSettled(Partition partition) {
+        return isSending ? System.nanoTime() - sendingSinceNanos > SETTLE_NANOS : acknowledged <= noted(partition);
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.Codecs;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
@@ -32,6 +33,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
     static Forwarding between(PeerCalls peers, List<Feature<?>> features, ReplyMailboxes callers) {
         List<Feature<?>> all = new ArrayList<>(features);
         all.add(FormatFeature.ONLY);
+        all.add(ExportFeature.ONLY);
         Codecs codecs = new Codecs(all, List.of(RoutingRejection.values()));
         return new Forwarding(peers, codecs, callers, new ClusterFormat(Formats.FIRST));
     }

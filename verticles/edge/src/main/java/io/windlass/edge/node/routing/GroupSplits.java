@@ -1,6 +1,7 @@
 package io.windlass.edge.node.routing;
 
 import io.vertx.core.Future;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.lineage.Lineage;
@@ -35,9 +36,14 @@ public final class GroupSplits {
 
     /** Has the leader of a partition decide a command, also while the group is held. */
     public Future<Reply> submit(int partition, Command<Formats> command) {
+        return submit(FormatFeature.ONLY, partition, command);
+    }
+
+    /** The same for any feature that lives in the partition. */
+    public <S> Future<Reply> submit(Feature<S> feature, int partition, Command<S> command) {
         return groups.numbered(partition)
-                .map(found -> Future.<Reply>future(
-                        reply -> forwarding.deliver(FormatFeature.ONLY, found, command, reply::complete)))
+                .map(found ->
+                        Future.<Reply>future(reply -> forwarding.deliver(feature, found, command, reply::complete)))
                 .orElseGet(() -> Future.succeededFuture(NodeReplies.starting()));
     }
 

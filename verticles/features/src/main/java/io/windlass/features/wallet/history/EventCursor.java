@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
 import java.lang.annotation.Retention;
@@ -65,5 +66,15 @@ public record EventCursor(Optional<EventCut> after, Optional<EventCut> end) {
                         Malformed.UNKNOWN_POSITION,
                         "from",
                         "there is no event at " + now.position(newest) + " yet: the newest is " + now.position()));
+    }
+
+    /** Refuses a cursor that does not fit the splits of a log. */
+    Optional<Answer> refusal(Ancestry log) {
+        return after.flatMap(cut -> cut.foreignTo(log))
+                .or(() -> end.flatMap(cut -> cut.foreignTo(log)))
+                .map(position -> new Malformed(
+                        Malformed.UNKNOWN_POSITION,
+                        "from",
+                        "there is no event at " + position + ": that partition has ended before, or has not begun"));
     }
 }

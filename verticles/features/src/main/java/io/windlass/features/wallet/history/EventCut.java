@@ -3,11 +3,14 @@ package io.windlass.features.wallet.history;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.NamedType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -111,9 +114,39 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
         return new EventCut(sequences, rows);
     }
 
-    /** The sequence of a partition, 0 before its first event. */
+    /** The sequence of a partition, which a position of an ancestor names too; 0 before its first event. */
     long sequence(int partition) {
-        return sequences.getOrDefault(partition, 0L);
+        long sequence = 0;
+        for (int generation = Lineage.generation(partition); generation >= 0; generation--) {
+            sequence = Math.max(sequence, sequences.getOrDefault(Lineage.in(generation, partition), 0L));
+        }
+        return sequence;
+    }
+
+    /** The same point, with {@code partitions} in the place of their ancestors. */
+    EventCut handedTo(Set<Integer> partitions) {
+        SortedMap<Integer, Long> next = new TreeMap<>(sequences);
+        for (int partition : partitions) {
+            for (int generation = 0; generation < Lineage.generation(partition); generation++) {
+                int ancestor = Lineage.in(generation, partition);
+                if (sequences.containsKey(ancestor) && !partitions.contains(ancestor)) {
+                    next.remove(ancestor);
+                    next.put(partition, sequence(partition));
+                }
+            }
+        }
+        return new EventCut(next, rows);
+    }
+
+    /** A position of a later split of a partition, or one beyond the end of an ancestor. */
+    Optional<String> foreignTo(Ancestry log) {
+        return sequences.entrySet().stream()
+                .filter(at -> Lineage.descends(log.partition(), at.getKey())
+                        ? !log.has(at.getKey(), at.getValue())
+                        : Lineage.generation(at.getKey()) <= Lineage.GENERATIONS_MAX
+                                && Lineage.descends(at.getKey(), log.partition()))
+                .map(this::position)
+                .findFirst();
     }
 
     /** Returns a copy with {@code partition} at {@code sequence}. */

@@ -8,22 +8,29 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the events of all partitions after a cut, oldest first, a page at a time.
  *
  * <p>Each partition keeps the order of its events. The first page fixes the end of the listing;
  * later events need a new query.
+ * A round reads the events of one generation, so those before a split come before all others.
  */
 public final class EventPage implements Plan<Wallets> {
 
@@ -126,10 +133,25 @@ public final class EventPage implements Plan<Wallets> {
         return reader.read(place, partitions).then(parts -> add(parts, partitions));
     }
 
-    private Step<Wallets, Answer> add(List<Part> parts, int partitions) {
+    private Step<Wallets, Answer> add(List<Part> found, int partitions) {
+        Optional<Answer> refusal = found.stream()
+                .flatMap(part -> place.refusal(part.ancestry()).stream())
+                .findFirst();
+        if (refusal.isPresent()) {
+            return Plan.refuse(refusal.get());
+        }
+        EventCut before = place.after().orElse(EventCut.BEGINNING);
+        int generation = found.stream()
+                .min(Comparator.comparing((Part part) -> part.isOver(before))
+                        .thenComparing(part -> part.writer(before)))
+                .map(part -> Lineage.generation(part.writer(before)))
+                .orElseThrow();
+        Collection<Part> parts = byWriter(found, before, generation);
         List<Placed> all = inOrder(parts);
         int room = limit - page.size();
-        EventCut cut = place.after().orElse(EventCut.BEGINNING);
+        EventCut cut = before.handedTo(found.stream()
+                .map(part -> Lineage.in(generation, part.partition()))
+                .collect(Collectors.toSet()));
         for (Placed placed : all.subList(0, Math.min(room, all.size()))) {
             cut = cut.with(
                     placed.moment().partition(),
@@ -137,17 +159,39 @@ public final class EventPage implements Plan<Wallets> {
                     placed.count());
             page.add(placed.row().shown(cut));
         }
-        EventCut end = EventCut.BEGINNING;
         for (Part part : parts) {
-            if (all.size() <= room) {
-                cut = cut.with(part.partition(), part.next() - 1);
-            }
+            cut = all.size() <= room ? cut.with(part.partition(), part.next() - 1) : cut;
+        }
+        EventCut end = EventCut.BEGINNING;
+        for (Part part : found) {
             end = end.with(part.partition(), part.end());
         }
+        int present = Lineage.generation(found.get(0).partition());
+        int roundsMax = form.search().rounds + (generation < present ? present : 0);
         place = new EventCursor(cut, Optional.of(end));
-        return page.size() < limit && ++rounds < form.search().rounds && hasMore(cut, end)
+        return page.size() < limit && ++rounds < roundsMax && hasMore(cut, end)
                 ? begin(partitions)
                 : Plan.done(Answer.done(document(List.copyOf(page), cut, end)));
+    }
+
+    /** Joins what the descendants of each partition of a generation have found of its events. */
+    private static Collection<Part> byWriter(List<Part> found, EventCut before, int generation) {
+        Map<Integer, Part> parts = new TreeMap<>();
+        for (Part part : found.stream()
+                .sorted(Comparator.comparing(one -> one.isOver(before)))
+                .toList()) {
+            int writer = part.writer(before);
+            if (Lineage.generation(writer) == generation && !(part.isOver(before) && parts.containsKey(writer))) {
+                Part other = parts.getOrDefault(writer, new Part(writer, List.of(), Long.MAX_VALUE, 0, List.of()));
+                long next = Math.min(
+                        other.next(), Math.min(part.next() - 1, part.ancestry().endOf(writer)) + 1);
+                List<Placed> rows = Stream.concat(other.rows().stream(), part.rows().stream())
+                        .filter(row -> row.moment().sequence() < next)
+                        .toList();
+                parts.put(writer, new Part(writer, rows, next, part.end(), List.of()));
+            }
+        }
+        return parts.values();
     }
 
     private static boolean hasMore(EventCut cut, EventCut end) {
@@ -155,7 +199,7 @@ public final class EventPage implements Plan<Wallets> {
     }
 
     /** Merges the rows by time, keeping each partition's log order. */
-    private static List<Placed> inOrder(List<Part> parts) {
+    private static List<Placed> inOrder(Collection<Part> parts) {
         return parts.stream()
                 .flatMap(part -> part.rows().stream())
                 .sorted(Comparator.comparingLong((Placed row) -> row.moment().timeNanos())

@@ -3,9 +3,12 @@ package io.windlass.features.wallet.history;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import io.windlass.kernel.webhook.AnnouncedEvents;
@@ -27,8 +30,27 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
      *
      * @param next the sequence after the last event read
      * @param end the last sequence of the listing
+     * @param ends see {@link Ancestry}; may be empty if the listing is past them
      */
-    record Part(int partition, List<Placed> rows, long next, long end) {}
+    record Part(
+            int partition,
+            List<Placed> rows,
+            long next,
+            long end,
+            @Since(4) List<Long> ends) {
+        Ancestry ancestry() {
+            return new Ancestry(partition, ends);
+        }
+
+        boolean isOver(EventCut cut) {
+            return cut.sequence(partition) >= end;
+        }
+
+        /** The partition that has logged the first event after {@code cut}. */
+        int writer(EventCut cut) {
+            return ends.isEmpty() ? partition : ancestry().partitionAt(cut.sequence(partition) + 1);
+        }
+    }
 
     /** A row, and how many rows of its event end with it; 0 if it is the last. */
     record Placed(EventRow row, int count) {
@@ -63,10 +85,23 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
         }
         Optional<WalletAccount> account =
                 form.accountId().flatMap(id -> state.find(tenant, id)).filter(found -> found.lastSequence() > after);
-        if (after >= end || (form.accountId().isPresent() && account.isEmpty())) {
-            return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end));
+        boolean isPastSplits = Lineage.generation(partition) == 0 || after == now.sequence();
+        if (isPastSplits && isEmpty(account, after, end)) {
+            return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end, List.of()));
         }
-        return new Finding.Traced<>(log -> read(own, log, account, after, end));
+        return new Finding.Traced<>(log -> {
+            Ancestry ancestry = log.ancestry();
+            // The heir has the events of an ancestor, but those of an account are where the account is.
+            boolean isOfHeir = account.isEmpty() && after < ancestry.publishedAfter();
+            return isOfHeir || isEmpty(account, after, end)
+                    ? rows -> Lookup.done(
+                            own, new Part(partition, List.of(), Math.max(after, end) + 1, end, ancestry.ends()))
+                    : read(own, log, account, after, end);
+        });
+    }
+
+    private boolean isEmpty(Optional<WalletAccount> account, long after, long end) {
+        return after >= end || (form.accountId().isPresent() && account.isEmpty());
     }
 
     /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
@@ -121,7 +156,10 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
             Consumer<Part> own, LoggedEvents<Wallets> log, Optional<WalletAccount> account, long after, long end) {
         List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
         long first = Math.max(after, form.search().before(log));
-        long last = Math.min(end, form.search().last(log));
+        Ancestry ancestry = log.ancestry();
+        long last = Math.min(
+                Math.min(end, ancestry.endOf(ancestry.partitionAt(after + 1))),
+                form.search().last(log));
         long next = first >= last
                 ? last + 1
                 : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
@@ -136,7 +174,7 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
                     .showing(() -> RowNotFetchedException.readEach(found, logged -> form.rows(logged, state)))) {
                 rows.addAll(Placed.of(all, place, tenant));
             }
-            return Lookup.done(own, new Part(partition, rows, stop > last ? end + 1 : stop, end));
+            return Lookup.done(own, new Part(partition, rows, stop > last ? end + 1 : stop, end, ancestry.ends()));
         };
     }
 

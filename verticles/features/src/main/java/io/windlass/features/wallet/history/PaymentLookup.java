@@ -42,7 +42,7 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
     record Hit(Moment place, Transaction payment) {}
 
     /** See {@link EventScan.Part}. */
-    record Part(int partition, List<Hit> hits, long next, long end) {}
+    record Part(int partition, List<Hit> hits, long next, long end, List<Long> ends) {}
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
@@ -165,7 +165,14 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
                 });
                 return followed.contains(true)
                         ? new Finding.Traced<>(again -> read(again, stop))
-                        : Lookup.done(own, new Part(partition, hits, next, end));
+                        : Lookup.done(
+                                own,
+                                new Part(
+                                        partition,
+                                        hits,
+                                        next,
+                                        end,
+                                        log.ancestry().ends()));
             };
         }
     }

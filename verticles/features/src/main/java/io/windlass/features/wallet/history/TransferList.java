@@ -88,7 +88,7 @@ public final class TransferList {
                 part -> withLegs(part, parts.get(0).partition()).map(hits -> {
                     List<EventScan.Placed> rows = new ArrayList<>();
                     hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
-                    return new EventScan.Part(part.partition(), rows, part.next(), part.end());
+                    return new EventScan.Part(part.partition(), rows, part.next(), part.end(), part.ends());
                 }));
     }
 
