@@ -81,8 +81,8 @@ final class Node {
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setPreferNativeTransport(true)
                 .setEventLoopPoolSize(config.loops().all()));
-        this.engines = new Engines(config, vertx);
         this.service = new NodeService(vertx);
+        this.engines = new Engines(config, vertx, service);
         this.peers = config.peers()
                 .network(config.groups().counts())
                 .map(settings -> new PeerNetwork(vertx, settings, registry));

@@ -99,6 +99,9 @@ record BackupRun(BackupSource source, BackupProgress progress) {
                     .copy(source.holders().logs());
         } catch (CorruptFileException e) {
             throw new VerbFailure(ExitCode.UNSOUND, e.getMessage());
+        } finally {
+            // The files of a parent vanish, which may look like anything, also like an empty log.
+            source.requireUnsplit();
         }
     }
 

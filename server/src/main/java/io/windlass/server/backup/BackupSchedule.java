@@ -41,6 +41,7 @@ final class BackupSchedule {
     private final AtomicLong addedBytes = new AtomicLong();
     private volatile double seconds;
     private long nextLook;
+    private volatile boolean isHurried;
 
     /** Finds the files of the cluster anew. */
     @FunctionalInterface
@@ -94,6 +95,11 @@ final class BackupSchedule {
         Gauge.builder(name, value).description(help).register(registry);
     }
 
+    /** Lets the next look ask the repository again, unless it waits after a failure. Any thread. */
+    void hurry() {
+        isHurried = true;
+    }
+
     /** Makes a backup if one is due, and returns when that has ended. */
     void look() {
         long now = clock.getAsLong();
@@ -105,9 +111,10 @@ final class BackupSchedule {
             return;
         }
         inChargeSince = inChargeSince == 0 ? now : inChargeSince;
-        if (now < nextLook) {
+        if (now < nextLook && !(isHurried && failuresInARow.get() == 0)) {
             return;
         }
+        isHurried = false;
         try {
             nextLook = makeIfDue(schedule.get(), now);
         } catch (IOException | RuntimeException e) {
@@ -124,11 +131,11 @@ final class BackupSchedule {
         String cluster = run.cluster();
         long interval = plan.interval().toMillis();
         // A backup that a wrong clock has dated far ahead must not hold up all others.
-        newest = repository
-                .newest(one -> one.cluster().equals(cluster) && one.time().toEpochMilli() < now + interval)
-                .map(one -> one.time().toEpochMilli())
-                .orElse(0L);
-        if (now < newest + interval) {
+        Optional<StoredBackup> last = repository.newest(
+                one -> one.cluster().equals(cluster) && one.time().toEpochMilli() < now + interval);
+        newest = last.map(one -> one.time().toEpochMilli()).orElse(0L);
+        if (now < newest + interval
+                && (last.isEmpty() || last.get().has(run.source().lowestOfMoney()))) {
             failuresInARow.set(0);
             return newest + interval;
         }

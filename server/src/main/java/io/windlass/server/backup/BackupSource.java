@@ -74,6 +74,25 @@ final class BackupSource implements ReadableDisk {
         return isExact;
     }
 
+    /** Fails if a group has split since the holders were chosen, on this node or before that on another. */
+    void requireUnsplit() throws IOException {
+        List<Integer> partitions = partitions(this);
+        GroupCounts.requireUnsplit(local, partitions);
+        for (RemoteDisk other : others) {
+            if (partitions.stream().anyMatch(one -> other.equals(holders.of(one))) || other.answers()) {
+                GroupCounts.requireUnsplit(other, partitions);
+            }
+        }
+    }
+
+    /** The number of the lowest partition of money. */
+    int lowestOfMoney() throws IOException {
+        return partitions(this).stream()
+                .filter(one -> GroupKind.having(one) == GroupKind.MONEY)
+                .findFirst()
+                .orElse(1);
+    }
+
     /** The partitions that a data directory names. */
     static List<Integer> partitions(ReadableDisk disk) throws VerbFailure {
         try {

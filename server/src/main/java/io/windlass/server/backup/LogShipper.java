@@ -25,6 +25,7 @@ final class LogShipper {
     private final StoreConfig config;
     private final BackupSchedule.Sources sources;
     private final BooleanSupplier isInCharge;
+    private final Runnable onSplit;
     private Optional<Shipment> shipment = Optional.empty();
     private List<String> backups = List.of();
     private long openedMillis;
@@ -32,7 +33,9 @@ final class LogShipper {
     /** The start of the last round that succeeded, or of this node's turn; 0 while it is not in charge. */
     private volatile long shippedMillis;
 
-    LogShipper(StoreConfig config, BackupSchedule.Sources sources, BooleanSupplier isInCharge) {
+    /** @param onSplit asks for a backup of the new partitions, which the log is shipped to */
+    LogShipper(StoreConfig config, BackupSchedule.Sources sources, BooleanSupplier isInCharge, Runnable onSplit) {
+        this.onSplit = onSplit;
         this.config = config;
         this.sources = sources;
         this.isInCharge = isInCharge;
@@ -79,6 +82,10 @@ final class LogShipper {
             String cluster = Restore.cluster(source);
             Optional<StoredBackup> base = repository.newest(one -> one.cluster().equals(cluster));
             if (base.isEmpty()) {
+                return;
+            }
+            if (!base.get().has(source.lowestOfMoney())) {
+                onSplit.run();
                 return;
             }
             shipment = Optional.of(new Shipment(source, ShippedLog.of(base.get())));

@@ -57,9 +57,9 @@ public final class NodeStorage {
                 others -> new PeerFiles(others.calls(PeerLink.FILES), others.others(), files, disk.waiting()));
         this.mover = new ArchiveMover(config, disk);
         BackupSchedule.Sources sources = () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls));
-        this.shipper = new LogShipper(store, sources, isInCharge);
         this.schedule =
                 new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, System::currentTimeMillis);
+        this.shipper = new LogShipper(store, sources, isInCharge, schedule::hurry);
     }
 
     /** The data directory as partitions use it. */

@@ -7,6 +7,8 @@ import io.windlass.edge.store.DamagedObjectException;
 import io.windlass.kernel.backup.CausalCut;
 import io.windlass.kernel.backup.ConsistentCut;
 import io.windlass.kernel.backup.DirectoryCopy;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.rule.Moment;
@@ -23,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -41,18 +44,19 @@ record RestoreRun(
 
     /** Fills and publishes {@code target}, and returns the summary. */
     JsonObject into(NewDirectory target, Optional<Instant> until) throws IOException {
-        ReadableDisk logs = shipped.isPresent() ? shipped.get() : backup;
         BackupManifest newest = shipped.map(log -> log.tail().manifest()).orElse(manifest);
+        Cut cut = cut(shipped.isPresent() ? shipped.get() : backup, until);
+        ReadableDisk logs = cut.disk;
         SortedMap<Integer, Long> sequences = newest.sequences();
-        long dropped = 0;
-        for (GroupKind group : GroupKind.values()) {
-            for (Moment last : cut(group, logs, until)) {
-                dropped += sequences.put(last.partition(), last.sequence()) - last.sequence();
-            }
-        }
+        sequences.putAll(cut.sequences);
+        sequences.keySet().retainAll(BackupSource.partitions(logs));
+        long dropped = dropped(newest.sequences(), sequences);
         var moved = new TreeMap<>(sequences);
         manifest.sequences().forEach(moved::remove);
-        copyWhole(moved.keySet(), target);
+        var whole = new TreeMap<>(manifest.sequences());
+        whole.entrySet().removeIf(last -> !last.getValue().equals(sequences.get(last.getKey())));
+        copyWhole(whole.keySet(), target);
+        target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.text(logs)));
         for (int partition : moved.keySet()) {
             new DirectoryCopy(logs, target, Backup.progress(bar))
                     .copyUpTo(PartitionFiles.log(partition), moved.get(partition));
@@ -73,39 +77,76 @@ record RestoreRun(
                 .put("dropped_events", dropped);
     }
 
-    /** The last events of a group; none if its logs are taken whole. */
-    private List<Moment> cut(GroupKind group, ReadableDisk disk, Optional<Instant> until) throws IOException {
-        var logs = BackupSource.partitions(disk).stream()
-                .filter(partition -> GroupKind.having(partition) == group)
-                .map(PartitionFiles::log)
-                .toList();
-        boolean isMoney = group == GroupKind.MONEY;
-        if (isMoney ? logs.size() == 1 && until.isEmpty() : logs.size() <= 1 || manifest.isExact()) {
-            return List.of();
-        }
-        var features = ReplayedFeatures.of(disk).get(logs.get(0).partition());
-        if (!isMoney) {
-            return CausalCut.find(disk, logs, features, nanos(Instant.parse(manifest.moment())));
-        }
-        List<Moment> cut = new ConsistentCut(
-                        disk, logs, features, (partition, frames, of) -> bar.show("replay " + partition, frames, of))
-                .upTo(until.map(RestoreRun::nanos).orElse(Long.MAX_VALUE));
-        for (Moment last : cut) {
-            if (last.sequence() == 0 && manifest.sequences().get(last.partition()) > 0) {
-                throw new VerbFailure(
-                        ExitCode.USAGE,
-                        "no event of partition " + last.partition() + " is that old: name a later --time");
+    /** The files of the partitions that are restored, and the last events of those that may not be whole. */
+    private record Cut(ReadableDisk disk, Map<Integer, Long> sequences) {}
+
+    private Cut cut(ReadableDisk disk, Optional<Instant> until) throws IOException {
+        Cut cut = cutMoney(disk, until);
+        for (GroupKind group : GroupKind.values()) {
+            List<LogSettings> logs = logs(disk, group);
+            if (group != GroupKind.MONEY && logs.size() > 1 && !manifest.isExact()) {
+                var features = ReplayedFeatures.of(disk).get(logs.get(0).partition());
+                CausalCut.find(disk, logs, features, nanos(Instant.parse(manifest.moment())))
+                        .forEach(last -> cut.sequences.put(last.partition(), last.sequence()));
             }
         }
         return cut;
     }
 
-    private void copyWhole(Set<Integer> moved, NewDirectory target) throws IOException {
-        List<String> left = moved.stream()
+    /** A time before a split brings back the partitions of that time. */
+    private Cut cutMoney(ReadableDisk files, Optional<Instant> until) throws IOException {
+        List<LogSettings> logs = logs(files, GroupKind.MONEY);
+        Map<Integer, Long> sequences = new TreeMap<>();
+        if (logs.size() == 1 && until.isEmpty()) {
+            return new Cut(files, sequences);
+        }
+        var features = ReplayedFeatures.of(files).get(logs.get(0).partition());
+        int present = Lineage.generation(logs.get(0).partition());
+        ReadableDisk disk = files;
+        for (int generation = present; sequences.isEmpty(); generation--) {
+            disk = generation == present ? files : new BeforeSplit(files, present, generation);
+            for (Moment last : new ConsistentCut(
+                            disk,
+                            logs(disk, GroupKind.MONEY),
+                            features,
+                            (partition, frames, of) -> bar.show("replay " + partition, frames, of))
+                    .upTo(until.map(RestoreRun::nanos).orElse(Long.MAX_VALUE))) {
+                if (last.sequence() == 0 && manifest.sequences().get(Lineage.in(present, last.partition())) > 0) {
+                    throw new VerbFailure(
+                            ExitCode.USAGE,
+                            "no event of partition " + last.partition() + " is that old: name a later --time");
+                }
+                sequences.put(last.partition(), last.sequence());
+            }
+        }
+        return new Cut(disk, sequences);
+    }
+
+    private static List<LogSettings> logs(ReadableDisk disk, GroupKind group) throws IOException {
+        return BackupSource.partitions(disk).stream()
+                .filter(partition -> GroupKind.having(partition) == group)
+                .map(PartitionFiles::log)
+                .toList();
+    }
+
+    /** What each log of the backup has after the cut; inherited events count for each child. */
+    private static long dropped(Map<Integer, Long> all, Map<Integer, Long> kept) {
+        return kept.entrySet().stream()
+                .mapToLong(cut -> all.entrySet().stream()
+                        .filter(last -> Lineage.descends(last.getKey(), cut.getKey()))
+                        .mapToLong(last -> last.getValue() - cut.getValue())
+                        .sum())
+                .sum();
+    }
+
+    private void copyWhole(Set<Integer> whole, NewDirectory target) throws IOException {
+        List<String> left = manifest.sequences().keySet().stream()
+                .filter(partition -> !whole.contains(partition))
                 .map(partition -> PartitionFiles.log(partition).directory() + "/")
                 .toList();
         List<Written> files = manifest.files().stream()
-                .filter(file -> left.stream().noneMatch(file.path()::startsWith))
+                .filter(file ->
+                        !file.path().equals(GroupCounts.FILE) && left.stream().noneMatch(file.path()::startsWith))
                 .toList();
         long all = files.stream().mapToLong(file -> file.sum().bytes()).sum();
         long done = 0;

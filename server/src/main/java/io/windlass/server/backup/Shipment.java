@@ -40,6 +40,7 @@ final class Shipment implements Closeable {
         for (LogSettings log : source.holders().logs()) {
             hasGrown |= GroupKind.having(log.partition()) == GroupKind.MONEY && ship(log);
         }
+        source.requireUnsplit();
         if (hasGrown) {
             shipped = shipped.publish(nowNanos, sequences, chunks);
         }

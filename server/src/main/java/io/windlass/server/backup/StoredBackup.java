@@ -23,6 +23,11 @@ record StoredBackup(ObjectStore store, String id, BackupManifest manifest, Strin
         return manifest.stored().orElseThrow().cluster();
     }
 
+    /** Whether it has the log of a partition, which it has not after a split. */
+    boolean has(int partition) {
+        return manifest.sequences().containsKey(partition);
+    }
+
     /** The chunks of each file, by path. */
     Map<String, List<StoredChunk>> chunks() {
         return manifest.stored().orElseThrow().chunks();

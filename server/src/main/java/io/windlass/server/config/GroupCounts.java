@@ -3,6 +3,7 @@ package io.windlass.server.config;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.scrub.CorruptFileException;
@@ -10,9 +11,11 @@ import io.windlass.kernel.scrub.FileCheck;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +71,27 @@ public final class GroupCounts {
                 .flatMap(group -> group.numbers().stream())
                 .sorted()
                 .toList();
+    }
+
+    /** The content of the file as it was after {@code generation} splits of a group. */
+    public static String text(ReadableDisk disk, GroupKind kind, int generation) throws IOException {
+        String start = kind.groupName() + SPLITS + "=";
+        String others = text(disk)
+                .lines()
+                .filter(line -> !line.startsWith(start))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return generation == 0 ? others : others + start + generation + "\n";
+    }
+
+    /** Fails if a data directory has descendants of {@code partitions} by now, so that their files may be gone. */
+    public static void requireUnsplit(ReadableDisk disk, Collection<Integer> partitions) throws IOException {
+        for (int present : partitions(disk)) {
+            if (!partitions.contains(present) && partitions.stream().anyMatch(one -> Lineage.descends(present, one))) {
+                throw new IOException("the partitions of "
+                        + GroupKind.having(present).groupName() + " have split meanwhile: try again");
+            }
+        }
     }
 
     /** Returns a group with its stored partition count, or with {@code wanted} if it is new. */

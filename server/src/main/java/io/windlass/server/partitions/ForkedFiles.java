@@ -84,10 +84,13 @@ record ForkedFiles(FileDisk disk, GroupCounts counts) {
                 disk.root().resolve(from.directory()),
                 disk.root().resolve(to.directory()),
                 name -> !isLast && changesInPlace(name, open));
-        Directories.share(
-                disk.root().resolve(from.archiveDirectory()),
-                disk.root().resolve(to.archiveDirectory()),
-                name -> false);
+        // Keeps Offload from exchanging a file for its record meanwhile.
+        synchronized (disk) {
+            Directories.share(
+                    disk.root().resolve(from.archiveDirectory()),
+                    disk.root().resolve(to.archiveDirectory()),
+                    name -> false);
+        }
     }
 
     /** Any other file is replaced as a whole. A log changes from the segment {@code open} on. */

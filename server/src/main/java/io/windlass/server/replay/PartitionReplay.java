@@ -106,7 +106,7 @@ final class PartitionReplay implements Callable<PartitionReplay> {
     private JsonObject figures() {
         JsonObject figures = new JsonObject()
                 .put("partition", replay.newest().partition())
-                .put("position", replay.newest().position().toString())
+                .put("position", replay.written().position())
                 .put("digest", HexFormat.of().toHexDigits(replay.digest()))
                 .put("events", replay.events())
                 .put("seconds", toMillisecond(seconds))

@@ -12,6 +12,8 @@ import io.windlass.server.cli.DataOptions;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.progress.ProgressBar;
 import io.windlass.server.systems.ReplayedFeatures;
@@ -69,15 +71,19 @@ public final class ReplayVerb extends Subcommand {
             }
             return;
         }
-        List<Feature<?>> money = partitions.get(partitions.firstKey());
         if (options.to.isPresent()) {
-            partitions.values().removeIf(features -> !features.equals(money));
+            partitions.keySet().removeIf(number -> GroupKind.having(number) != GroupKind.MONEY);
         }
         List<PartitionReplay> replays = new ArrayList<>();
         for (Map.Entry<Integer, List<Feature<?>>> partition : partitions.entrySet()) {
             replays.add(replay(PartitionFiles.log(partition.getKey()), partition.getValue()));
         }
-        for (PartitionReplay replay : Together.run(replays)) {
+        try {
+            Together.run(replays);
+        } finally {
+            GroupCounts.requireUnsplit(disk, partitions.keySet());
+        }
+        for (PartitionReplay replay : replays) {
             isDifferent |= replay.isDifferent();
             if (options.to.isPresent()) {
                 terminal().err().println(replay.report());
@@ -87,7 +93,11 @@ public final class ReplayVerb extends Subcommand {
         }
         if (options.to.isPresent()) {
             List<LogReplay> rows = replays.stream().map(PartitionReplay::rows).toList();
-            PastBalances.write(money, rows, options.tenant, terminal().out());
+            PastBalances.write(
+                    partitions.get(partitions.firstKey()),
+                    rows,
+                    options.tenant,
+                    terminal().out());
         }
         if (isDifferent) {
             throw new VerbFailure(ExitCode.UNSOUND, "what is replayed differs, see above");

@@ -17,7 +17,8 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves the cold files of logs to an object store. One thread, which waits for the store. */
+/** Moves the cold files of logs to an object store. One thread, which waits for the store.
+ * No file gives way to its record while another thread, such as that of a split, holds the monitor of the disk. */
 public final class Offload {
     /** A read of one old event fetches this much. */
     private static final int CHUNK_BYTES = 512 << 10;
@@ -97,7 +98,11 @@ public final class Offload {
     }
 
     private void deleteLeftovers() throws IOException {
-        for (StoredFile left : records.leftovers()) {
+        List<StoredFile> leftovers;
+        synchronized (disk) {
+            leftovers = records.leftovers();
+        }
+        for (StoredFile left : leftovers) {
             try {
                 ObjectStore store = stores.at(left.place());
                 for (ObjectStore.Listed object : store.list(left.folder())) {
@@ -125,8 +130,10 @@ public final class Offload {
         records.note(new StoredFile(file.path(), place, folder, List.of()));
         StoredFile stored = new StoredFile(file.path(), place, folder, upload(file.path(), folder));
         stores.at(place).put(folder + RECORD, stored.encode());
-        if (records.exchange(stored, version.get()) && file.segment().isPresent()) {
-            LOG.info("{} has moved to {}", file.path(), place);
+        synchronized (disk) {
+            if (records.exchange(stored, version.get()) && file.segment().isPresent()) {
+                LOG.info("{} has moved to {}", file.path(), place);
+            }
         }
     }
 

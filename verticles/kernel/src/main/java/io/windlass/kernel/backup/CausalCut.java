@@ -72,7 +72,12 @@ public final class CausalCut {
     }
 
     private void add(LogReplay replay) {
-        cursors.add(new Cursor(replay));
+        Cursor cursor = new Cursor(replay);
+        cursors.add(cursor);
+        // The parents had nothing in flight when they ended, and their events have no causes among the children.
+        while (replay.written().partition() != replay.newest().partition() && cursor.has(0)) {
+            cursor.advance();
+        }
         fromNanos = Math.max(fromNanos, replay.newest().timeNanos() - SKEW_NANOS);
     }
 

@@ -6,6 +6,9 @@ import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.channel.Ties;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.SplitState;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.events.CommittedFrames;
 import io.windlass.kernel.partition.events.LogReplay;
@@ -19,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Finds the latest events up to a time at which the partitions of a group fit together: no message
@@ -40,7 +44,7 @@ public final class ConsistentCut {
     private final int countersMax;
 
     /** Consecutive frames with the same ties, from a time up to the event {@code last}. */
-    private record Stretch(long fromNanos, Moment last, Ties ties) {
+    private record Stretch(long fromNanos, Moment last, Ties ties, Ancestry ancestry) {
         int counters() {
             return 1 + ties.has().size() + ties.needs().size();
         }
@@ -69,7 +73,10 @@ public final class ConsistentCut {
         this.countersMax = countersMax / logs.size();
     }
 
-    /** The last event of each partition in the cut; sequence 0 where none is left. */
+    /**
+     * The last event of each partition in the cut; sequence 0 where none is left. There is none at all if the cut lies
+     * before the split that has made these partitions. What they have logged after a further split is left out.
+     */
     public List<Moment> upTo(long timeNanos) throws IOException {
         List<Deque<Stretch>> histories = new ArrayList<>();
         Map<Ties.Counter, Long> reached = new HashMap<>();
@@ -88,7 +95,28 @@ public final class ConsistentCut {
                 }
             }
         }
-        return histories.stream().map(history -> history.getLast().last()).toList();
+        List<Stretch> ends = histories.stream().map(Deque::getLast).toList();
+        return IntStream.range(0, ends.size()).allMatch(index -> hasBegun(ends, index))
+                ? ends.stream().map(Stretch::last).toList()
+                : List.of();
+    }
+
+    /** A child without an event of its own counts if its sibling proves that it has all those of their parent. */
+    private boolean hasBegun(List<Stretch> ends, int index) {
+        if (ends.get(index).ancestry().ends().size() == generation()) {
+            return true;
+        }
+        List<Long> sibling = ends.get(index ^ 1).ancestry().ends();
+        return sibling.size() == generation()
+                && sibling.get(generation() - 1) == ends.get(index).last().sequence();
+    }
+
+    private int generation() {
+        return Lineage.generation(logs.get(0).partition());
+    }
+
+    private boolean isPastSplit(LogReplay replay) {
+        return replay.ancestry().ends().size() > generation();
     }
 
     private static boolean isAhead(Ties ties, Map<Ties.Counter, Long> reached) {
@@ -108,12 +136,13 @@ public final class ConsistentCut {
 
     /** The newest stretches of a log up to a time; at least one. */
     private Deque<Stretch> replay(LogSettings log, long untilNanos) throws IOException {
-        LogReplay replay = LogReplay.near(disk, log, features, untilNanos);
+        LogReplay replay = begin(log, untilNanos);
         Deque<Stretch> history = new ArrayDeque<>();
         note(history, replay);
         try (CommittedFrames frames = replay.frames()) {
             Optional<CommittedFrames.Block> block = frames.next();
             while (block.isPresent()
+                    && !isPastSplit(replay)
                     && replay.apply(block.get(), untilNanos, (newest, digest) -> note(history, replay))) {
                 progress.at(log.partition(), block.get().index(), replay.end());
                 block = frames.next();
@@ -122,12 +151,29 @@ public final class ConsistentCut {
         return history;
     }
 
+    private LogReplay begin(LogSettings log, long untilNanos) throws IOException {
+        LogReplay replay = LogReplay.near(disk, log, features, untilNanos);
+        // A decision holds for the ends of all logs, which the cut may not have. Without it the split is made again.
+        if (isPastSplit(replay) || isDeciding(replay)) {
+            replay.frames().close();
+            return begin(log, replay.newest().timeNanos() - 1);
+        }
+        return replay;
+    }
+
+    private boolean isDeciding(LogReplay replay) {
+        return replay.ancestry().ends().size() == generation() && replay.isIn(SplitState.Stage.DECIDED);
+    }
+
     private void note(Deque<Stretch> history, LogReplay replay) {
+        if (isPastSplit(replay) || isDeciding(replay)) {
+            return;
+        }
         Ties ties = new Ties();
         features.forEach(feature -> tie(replay, feature, ties));
         boolean isSame = !history.isEmpty() && history.getLast().ties().equals(ties);
         long from = isSame ? history.removeLast().fromNanos() : replay.newest().timeNanos();
-        Stretch newest = new Stretch(from, replay.newest(), ties);
+        Stretch newest = new Stretch(from, replay.newest(), ties, replay.ancestry());
         while (!history.isEmpty() && history.size() * newest.counters() >= countersMax) {
             history.removeFirst();
         }
@@ -139,10 +185,12 @@ public final class ConsistentCut {
         int partition = replay.newest().partition();
         int lowest = logs.get(0).partition();
         S rows = replay.committed(feature);
-        if (rows instanceof ChannelState state) {
+        // The channels of a parent were drained, or the cut does not count.
+        boolean isOwn = replay.ancestry().ends().size() == generation();
+        if (isOwn && rows instanceof ChannelState state) {
             state.channels().tie(partition, ties);
         }
-        if (feature instanceof RunFeature<?> runs) {
+        if (isOwn && feature instanceof RunFeature<?> runs) {
             peersOf(replay, runs).tie(partition, ties);
         }
         (partition == lowest ? ties.has() : ties.needs())

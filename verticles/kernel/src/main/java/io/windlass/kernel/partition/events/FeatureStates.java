@@ -128,6 +128,10 @@ public final class FeatureStates {
         return formats.isPresent() && formats.get().decided().split().isPaused();
     }
 
+    boolean areDrained() {
+        return new AllFeatures().areDrained();
+    }
+
     private final class AllFeatures implements SplitState.Features {
         @Override
         public boolean areDrained() {

@@ -3,6 +3,10 @@ package io.windlass.kernel.partition.events;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.SplitState;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Consensus;
@@ -109,6 +113,35 @@ public final class LogReplay {
         return newest;
     }
 
+    /** The splits that the rows have gone through. */
+    public Ancestry ancestry() {
+        return hosts.ancestry(newest.partition());
+    }
+
+    /** The newest event, under the number of the partition that the rows belong to. */
+    public Moment written() {
+        return new Moment(codec.writer(newest.partition()), newest.sequence(), newest.timeNanos());
+    }
+
+    /** Whether the newest event leaves a split in this stage. */
+    public boolean isIn(SplitState.Stage stage) {
+        return codec.formats()
+                .filter(hosted -> hosted.committed().split().stage() == stage)
+                .isPresent();
+    }
+
+    /** Divides the rows as the next event of a child will; false unless they are paused and drained. */
+    public boolean divide() {
+        if (!hosts.isPaused() || !hosts.areDrained()) {
+            return false;
+        }
+        int child = Lineage.in(hosts.generation() + 1, newest.partition());
+        SplitState.divided(child)
+                .evolve(committed(FormatFeature.ONLY), new Moment(child, newest.sequence() + 1, newest.timeNanos()));
+        tables.settled();
+        return true;
+    }
+
     /** The number of events that were applied. */
     public long events() {
         return applied;
@@ -160,7 +193,7 @@ public final class LogReplay {
 
     /** Answers {@code question} from the rows; empty if it needs more than the rows. */
     public <S> Optional<Answer> ask(Feature<S> feature, Question<S> question) {
-        Finding<S> finding = question.ask(hosts.of(feature).committed(), newest);
+        Finding<S> finding = question.ask(hosts.of(feature).committed(), written());
         return finding instanceof Finding.Found<S> found ? Optional.of(found.answer()) : Optional.empty();
     }
 
