@@ -75,7 +75,7 @@ final class OpenEvents implements AutoCloseable {
                 .toList();
     }
 
-    private List<String> read(int count) {
+    List<String> read(int count) {
         return assertTimeoutPreemptively(
                 Duration.ofSeconds(30),
                 () -> {

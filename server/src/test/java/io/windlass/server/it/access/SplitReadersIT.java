@@ -1,0 +1,340 @@
+package io.windlass.server.it.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.windlass.base.client.Await;
+import io.windlass.base.client.FreePort;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.server.LocalNode;
+import io.windlass.server.it.harness.Bodies;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import io.windlass.server.it.harness.Kafka;
+import io.windlass.server.it.harness.Splits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Those who read whole logs get every event once, in the order of its account, across two splits. */
+class SplitReadersIT {
+    private static final int ACCOUNTS = 12;
+    private static final String ALL = "/v1/events?consistency=strong";
+    private static final String TRANSFERS = "/v1/transfers?consistency=strong";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    private Path place;
+
+    private Client http;
+    private int paid;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void pagesAndStreamsGoOn(int founded) throws IOException {
+        try (LocalNode node = start("groups.money.partitions=" + founded)) {
+            open();
+            List<String> queries = List.of(
+                    "limit=1000", "types=transfer.succeeded", "account_id=a1", "account_id=a2", "account_id=bank");
+            List<OpenEvents> streams = queries.stream()
+                    .map(query -> new OpenEvents(http, query, "1:0"))
+                    .toList();
+            pay();
+            List<String> lists = List.of(
+                    ALL,
+                    ALL + "&account_id=a1",
+                    ALL + "&account_id=a2",
+                    ALL + "&account_id=bank",
+                    "/v1/audit/journal?consistency=strong",
+                    TRANSFERS,
+                    TRANSFERS + "&reference=order",
+                    TRANSFERS + "&transaction_id=t3");
+            List<List<JsonNode>> before =
+                    lists.stream().map(list -> rows(list, 1_000, "")).toList();
+            String cursor = page(ALL + "&limit=7").at("/next_cursor");
+            for (int count : List.of(2 * founded, 4 * founded)) {
+                Splits.split(http, "money", count);
+                pay();
+            }
+            for (int i = 0; i < lists.size(); i++) {
+                List<JsonNode> now = rows(lists.get(i), 1_000, "");
+                assertEquals(before.get(i), now.subList(0, before.get(i).size()), lists.get(i));
+                assertEquals(positions(now), positions(rows(lists.get(i), 5, "")), lists.get(i));
+            }
+            assertEquals(positions(before.get(0).subList(7, before.get(0).size())), positions(rows(ALL, 7, cursor)));
+            assertEquals(paid, rows(TRANSFERS, 1_000, "").size());
+            assertEquals(paid, rows(TRANSFERS + "&reference=order", 1_000, "").size());
+            assertEveryCutLeadsToTheRest();
+            for (int i = 0; i < queries.size(); i++) {
+                List<String> wanted =
+                        positions(rows(ALL + "&" + queries.get(i).replace("limit=1000", "from=1:0"), 1_000, ""));
+                try (OpenEvents open = streams.get(i);
+                        OpenEvents late = new OpenEvents(http, queries.get(i), "1:0")) {
+                    assertStreamed(wanted, open);
+                    assertStreamed(wanted, late);
+                }
+            }
+            for (String position : List.of("1:9999", "12001:5")) {
+                page(ALL + "&from=" + position).expect(400).has("/code", "unknown-position");
+            }
+            assertEquals(
+                    List.of("4002"),
+                    positions(rows("/v1/audit/journal?to=4002:" + lastOf(4002), 5, "")).stream()
+                            .map(one -> one.split(":", 2)[0])
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    @Test
+    void aWebhookThatLagsGetsEveryEventOnceAndIsRewoundToAnOldPosition() throws IOException {
+        List<String> received = new CopyOnWriteArrayList<>();
+        AtomicInteger status = new AtomicInteger(410);
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            int answer = status.get();
+            if (answer == 204) {
+                received.add(exchange.getRequestHeaders().getFirst("webhook-id"));
+            }
+            exchange.sendResponseHeaders(answer, -1);
+            exchange.close();
+        });
+        receiver.start();
+        String hook = "/v1/webhooks/w";
+        String wish = "{\"url\":\"http://127.0.0.1:" + receiver.getAddress().getPort()
+                + "/\",\"events\":[\"transfer.succeeded\"]}";
+        try (LocalNode node = start()) {
+            open();
+            http.put(hook, wish).expect(201);
+            // More than its window, so that some wait in the log.
+            while (paid < 550) {
+                pay();
+            }
+            String position = Await.until(
+                            () -> http.get(hook + "/status"),
+                            got -> got.at("/pending").equals("500"))
+                    .at("/position");
+            for (int count : List.of(2, 4)) {
+                Splits.split(http, "money", count);
+                pay();
+            }
+            http.get(hook + "/status")
+                    .has(
+                            "/position",
+                            IntStream.range(8001, 8005)
+                                    .mapToObj(child -> child + position.substring(1))
+                                    .collect(Collectors.joining(",")));
+            status.set(204);
+            http.put(hook, wish).expect(200);
+            List<String> wanted =
+                    positions(rows(TRANSFERS, 1_000, "")).stream().sorted().toList();
+            for (int round = 1; round <= 2; round++) {
+                int total = round * paid;
+                Await.until(
+                                () -> http.get(hook + "/status"),
+                                got -> Integer.parseInt(got.at("/delivered")) >= total
+                                        && got.at("/pending").equals("0"))
+                        .has("/lag_seconds", "0")
+                        .has("/expired", "0");
+                assertEquals(
+                        wanted,
+                        received.stream()
+                                .map(id -> id.replaceAll("msg_.*_(.*)_(.*)_.*", "$1:$2"))
+                                .sorted()
+                                .toList());
+                received.clear();
+                http.post(hook + "/rewind", "{\"position\":\"1:9999\"}")
+                        .expect(400)
+                        .has("/code", "unknown-position");
+                http.post(hook + "/rewind", "{\"position\":\"" + position + "\"}")
+                        .expect(200);
+            }
+        } finally {
+            receiver.stop(0);
+        }
+    }
+
+    @Test
+    void keysUsersAndTheirListsStay() throws IOException {
+        try (LocalNode node = start()) {
+            for (int i = 0; i < 3; i++) {
+                http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"wallet:read\"]}")
+                        .expect(201);
+                http.put("/v1/webhooks/w" + i, "{\"url\":\"http://127.0.0.1:9/\",\"events\":[\"none\"]}")
+                        .expect(201);
+            }
+            http.post("/v1/users/u/sign-out", "{}").expect(200);
+            Await.until(() -> page("/v1/audit/actions").json().path("actions").size() >= 3);
+            List<String> reads = new ArrayList<>(List.of("/v1/users/u/access"));
+            for (String list : List.of("/v1/keys", "/v1/webhooks", "/v1/audit/actions")) {
+                reads.add(list + "?cursor=" + page(list + "?limit=1").at("/next_cursor"));
+            }
+            List<String> before =
+                    reads.stream().map(read -> page(read).expect(200).body()).toList();
+            Splits.split(http, "money", 2);
+            assertEquals(before, reads.stream().map(read -> page(read).body()).toList());
+        }
+    }
+
+    /** One topic is exported all along, and the other one only from after the splits. */
+    @Test
+    @Tag("release")
+    @Tag("kafka")
+    void kafkaGetsEveryEventOnceAndInTheOrderOfItsKey() throws Exception {
+        try (Kafka kafka = new Kafka(place.resolve("kafka"), FreePort.next(), FreePort.next())) {
+            String servers = "kafka.servers=" + kafka.servers();
+            List<String> wanted;
+            try (LocalNode node = start(servers, "wallet.events.topic=facts")) {
+                open();
+                for (int count : List.of(2, 4)) {
+                    pay();
+                    kafka.read("facts", paid);
+                    pay();
+                    Splits.split(http, "money", count);
+                }
+                pay();
+                wanted = positions(rows(ALL + "&types=account.opened,transfer.succeeded", 1_000, ""));
+                assertExported(wanted, kafka.read("facts", wanted.size()));
+            }
+            try (LocalNode node = start(servers, "wallet.topic=late")) {
+                List<ConsumerRecord<String, String>> late = kafka.read("late", ACCOUNTS + 1 + 2 * paid);
+                assertExported(
+                        late.stream()
+                                .map(one -> json(one.value()).path("position").asText())
+                                .toList(),
+                        late);
+            }
+        }
+    }
+
+    private static void assertExported(List<String> wanted, List<ConsumerRecord<String, String>> records) {
+        assertEquals(
+                wanted.stream().sorted().toList(),
+                records.stream()
+                        .map(one -> json(one.value()).path("position").asText())
+                        .sorted()
+                        .toList());
+        assertEquals(
+                records.size(),
+                records.stream().map(one -> one.key() + one.value()).distinct().count());
+        Map<String, Integer> generations = new HashMap<>();
+        for (ConsumerRecord<String, String> one : records) {
+            int generation = generation(json(one.value()).path("position").asText());
+            assertEquals(generation, generations.merge(one.key(), generation, Math::max), one.value());
+        }
+    }
+
+    private void assertEveryCutLeadsToTheRest() {
+        List<JsonNode> all = rows(ALL, 1_000, "");
+        List<String> positions = positions(all);
+        assertEquals(
+                positions.stream()
+                        .sorted(Comparator.comparing(SplitReadersIT::generation))
+                        .toList(),
+                positions);
+        for (int i = 0; i < all.size(); i += 9) {
+            assertEquals(
+                    positions.subList(i + 1, all.size()),
+                    positions(rows(ALL + "&from=" + all.get(i).path("cut").asText(), 1_000, "")));
+        }
+    }
+
+    /** A stream merges the partitions of one generation as their events arrive. */
+    private static void assertStreamed(List<String> wanted, OpenEvents stream) {
+        List<String> got = positions(
+                stream.read(wanted.size()).stream().map(SplitReadersIT::json).toList());
+        Comparator<String> byPartition = Comparator.comparing(position -> position.split(":", 2)[0]);
+        assertEquals(
+                wanted.stream().sorted(byPartition).toList(),
+                got.stream().sorted(byPartition).toList());
+        assertEquals(
+                got.stream()
+                        .sorted(Comparator.comparing(SplitReadersIT::generation))
+                        .toList(),
+                got);
+    }
+
+    private String lastOf(int partition) {
+        return positions(rows(ALL, 1_000, "")).stream()
+                .filter(one -> one.startsWith(partition + ":"))
+                .reduce((one, later) -> later)
+                .orElseThrow()
+                .split(":", 2)[1];
+    }
+
+    private static int generation(String position) {
+        return Lineage.generation(Integer.parseInt(position.split(":", 2)[0]));
+    }
+
+    private static List<String> positions(List<JsonNode> rows) {
+        return rows.stream().map(row -> row.path("position").asText()).toList();
+    }
+
+    private List<JsonNode> rows(String list, int limit, String cursor) {
+        List<JsonNode> rows = new ArrayList<>();
+        String next = cursor;
+        do {
+            JsonNode page = page(list + "&limit=" + limit + (next.isEmpty() ? "" : "&cursor=" + next))
+                    .expect(200)
+                    .json();
+            page.elements().next().forEach(rows::add);
+            next = page.path("next_cursor").asText("");
+        } while (!next.isEmpty());
+        return rows;
+    }
+
+    private Got page(String path) {
+        return http.startGet(path, "Accept", "application/json").join();
+    }
+
+    private static JsonNode json(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private LocalNode start(String... settings) throws IOException {
+        LocalNode node = new LocalNode(place.resolve("data"), List.of(settings));
+        http = node.client();
+        return node;
+    }
+
+    private void open() {
+        http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
+        for (int i = 0; i < ACCOUNTS; i++) {
+            http.put("/v1/accounts/a" + i, "{\"currency\":\"USD\",\"overdraft_limit\":\"1000.00\"}")
+                    .expect(201);
+        }
+    }
+
+    private void pay() {
+        for (int i = 0; i < 2 * ACCOUNTS; i++, paid++) {
+            String from = i % 4 == 0 ? "bank" : "a" + i % ACCOUNTS;
+            String body = Bodies.transfer(from, "a" + (i + 1 + i / ACCOUNTS) % ACCOUNTS, "1.00", "t" + paid);
+            http.post("/v1/transfers", body.replace("}", ",\"reference\":\"order\"}"))
+                    .expect(200);
+        }
+        Await.until(() -> http.get("/v1/audit/in-transit").at("/total").equals("0"));
+    }
+}
