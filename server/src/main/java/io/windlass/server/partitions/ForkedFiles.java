@@ -86,6 +86,10 @@ record ForkedFiles(FileDisk disk, GroupCounts counts) {
                 name -> !isLast && changesInPlace(name, open));
         // Keeps Offload from exchanging a file for its record meanwhile.
         synchronized (disk) {
+            // Each child writes the final files of its own rows, so that a later erasure leaves no stale copy.
+            for (String name : disk.list(to.directory() + "/final")) {
+                disk.delete(to.directory() + "/final/" + name);
+            }
             Directories.share(
                     disk.root().resolve(from.archiveDirectory()),
                     disk.root().resolve(to.archiveDirectory()),

@@ -21,6 +21,7 @@ import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -37,12 +38,12 @@ public final class Engines {
     private final Optional<RedisClient> redis;
     private final Optional<EventSink> mirror;
     private final QueueBackend queue;
-    private final int partitions;
+    private final Supplier<List<Integer>> partitions;
     private volatile IntFunction<Optional<EventSink>> webhooks = partition -> Optional.empty();
 
     /** Starts connecting in the background. */
     public Engines(NodeConfig config, Vertx vertx, NodeService service) {
-        this.partitions = config.groups().of(GroupKind.LIVE).partitions();
+        this.partitions = () -> config.groups().of(GroupKind.LIVE).numbers();
         this.kafka = config.kafka()
                 .map(settings -> KafkaSink.start(vertx, settings))
                 .map(sink -> new HeirFirst(sink, service));
@@ -58,8 +59,7 @@ public final class Engines {
                 .map(sink -> new HeirFirst(sink, service));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
-        this.mirror = redis.map(client ->
-                new RedisSink(client, config.groups().of(GroupKind.LIVE).numbers()));
+        this.mirror = redis.map(client -> new RedisSink(client, partitions));
     }
 
     /** The engines that the events of a partition are sent to. */

@@ -5,6 +5,7 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -12,12 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads the sorted sets that {@link RedisSink} writes, once they have the scores of all partitions:
  * a Redis that has lost its data would give wrong ranks until then.
  */
-public record RedisSets(RedisClient client, int partitions) implements SortedSets {
+public record RedisSets(RedisClient client, Supplier<List<Integer>> partitions) implements SortedSets {
     /**
      * Returns the first member's index, the number of higher scores, then members and scores. The
      * arguments are either a start index and the count minus one, or the counts before and after a
@@ -98,10 +100,11 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
     }
 
     private <T> void send(Keyed request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
-
+        List<Integer> all = partitions.get();
+        int mark = Lineage.generation(all.get(0)) + 1;
         client.line()
-                .compose(line -> line.send(List.of(Keyed.of(Command.ZCARD, line.complete()), request)))
-                .compose(replies -> replies.get(0).toInteger() == partitions
+                .compose(line -> line.send(List.of(Keyed.of(Command.ZCOUNT, line.complete(), mark, mark), request)))
+                .compose(replies -> replies.get(0).toInteger() == all.size()
                         ? Future.succeededFuture(reader.apply(replies.get(1)))
                         : Future.failedFuture("scores are missing"))
                 .onComplete(read -> onRead.accept(read.succeeded() ? Optional.of(read.result()) : Optional.empty()));

@@ -7,6 +7,8 @@ import io.vertx.redis.client.Response;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.lineage.Ancestry;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -17,7 +19,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +30,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Redis also stores the position of each partition. It is written after all earlier scores and
  * on the same connection, so a Redis restart that loses some of them is detected.
+ *
+ * <p>After a split, the heir goes on from its parent's position. Its sibling waits until the inherited scores have
+ * arrived, so that they do not replace newer ones.
  */
 public final class RedisSink implements EventSink {
     private static final Logger LOG = LoggerFactory.getLogger(RedisSink.class);
@@ -35,7 +42,7 @@ public final class RedisSink implements EventSink {
 
     private final RedisClient client;
     private final RedisSettings settings;
-    private final List<Integer> partitions;
+    private final Supplier<List<Integer>> partitions;
 
     private final Map<Integer, Position> positions = new ConcurrentHashMap<>();
 
@@ -52,8 +59,8 @@ public final class RedisSink implements EventSink {
      */
     private record Position(RedisMasters line, long sequence) {}
 
-    /** Writes over the node's connection, for the group with these partition numbers. */
-    public RedisSink(RedisClient client, List<Integer> partitions) {
+    /** Writes over the node's connection, for the group with these present partition numbers. */
+    public RedisSink(RedisClient client, Supplier<List<Integer>> partitions) {
         this.partitions = partitions;
         this.client = client;
         this.settings = client.settings();
@@ -68,22 +75,55 @@ public final class RedisSink implements EventSink {
      * Reads the position from Redis, retrying until it responds; a missing position counts as 0.
      */
     @Override
-    public void reached(int partition, long noted, LongConsumer onKnown) {
+    public void resume(Ancestry log, long noted, LongConsumer onKnown) {
         client.line()
-                .compose(line -> position(line, partition))
-                .onSuccess(onKnown::accept)
+                .compose(line -> position(line, log))
+                .onSuccess(known -> {
+                    if (known == UNKNOWN) {
+                        client.later(() -> onKnown.accept(UNKNOWN));
+                    } else {
+                        onKnown.accept(known);
+                    }
+                })
                 .onFailure(problem -> {
                     RedisLine.logRefusal(status, problem);
-                    client.later(() -> reached(partition, noted, onKnown));
+                    client.later(() -> resume(log, noted, onKnown));
                 });
     }
 
+    /** The position that Redis has of a partition, or else of its nearest ancestor. */
+    private static Future<Long> stored(RedisMasters line, int partition) {
+        return line.send(Keyed.of(Command.GET, line.position(partition))).compose(found -> {
+            if (found != null || Lineage.generation(partition) == 0) {
+                return Future.succeededFuture(found == null ? 0 : found.toLong());
+            }
+            return stored(line, Lineage.parent(partition))
+                    .compose(known -> line.send(Keyed.of(Command.SET, line.position(partition), known, "NX"))
+                            .map(known));
+        });
+    }
+
+    /** Passes over the events that an heir sends; {@link #UNKNOWN} until it has. */
+    private static Future<Long> behindHeir(RedisMasters line, Ancestry log, long known) {
+        long inherited = log.publishedAfter();
+        if (known >= inherited) {
+            return Future.succeededFuture(known);
+        }
+        int heir = Lineage.in(Lineage.generation(log.partition()), log.partitionAt(inherited));
+        return line.send(Keyed.of(Command.ZSCORE, line.complete(), heir))
+                .compose(complete -> complete != null ? Future.succeededFuture(inherited) : stored(line, heir))
+                .compose(sent -> sent < inherited
+                        ? Future.succeededFuture(UNKNOWN)
+                        : line.send(Keyed.of(Command.SET, line.position(log.partition()), inherited))
+                                .map(inherited));
+    }
+
     /** If Redis has an older position than before, no ranks are read until it has caught up. */
-    private Future<Long> position(RedisMasters line, int partition) {
+    private Future<Long> position(RedisMasters line, Ancestry log) {
+        int partition = log.partition();
         long expected = positions.getOrDefault(partition, new Position(line, 0)).sequence();
         Keyed incomplete = Keyed.of(Command.ZREM, line.complete(), partition);
-        return line.send(Keyed.of(Command.GET, line.position(partition)))
-                .map(found -> found == null ? 0 : found.toLong())
+        return stored(line, partition)
                 .compose(known -> {
                     if (known >= expected) {
                         return Future.succeededFuture(known);
@@ -91,6 +131,7 @@ public final class RedisSink implements EventSink {
                     LOG.info("Redis is missing scores of partition {}: resending them", partition);
                     return line.send(incomplete).map(known);
                 })
+                .compose(known -> behindHeir(line, log, known))
                 .onSuccess(known -> positions.put(partition, new Position(line, known)));
     }
 
@@ -101,7 +142,7 @@ public final class RedisSink implements EventSink {
     @Override
     public void caughtUp(int partition) {
         RedisMasters line = positions.get(partition).line();
-        line.send(Keyed.of(Command.ZADD, line.complete(), 1, partition));
+        line.send(Keyed.of(Command.ZADD, line.complete(), Lineage.generation(partition) + 1, partition));
     }
 
     @Override
@@ -126,7 +167,7 @@ public final class RedisSink implements EventSink {
         }
         int size = (int) notices.stream()
                 .limit(BATCH_SIZE)
-                .takeWhile(told -> partitions.size() == 1 || !score(told).isPartial())
+                .takeWhile(told -> partitions.get().size() == 1 || !score(told).isPartial())
                 .count();
         if (size == 0) {
             return Future.<Void>future(done -> dropOwnMembers(line, notices.get(0), "0", done))
@@ -165,10 +206,10 @@ public final class RedisSink implements EventSink {
     }
 
     private boolean isOwn(Told drop, String member) {
-        int index = Route.of(drop.notice().tenant(), member)
-                .partition(partitions.size())
-                .orElseThrow();
-        return partitions.get(index) == drop.moment().partition();
+        List<Integer> all = partitions.get();
+        int index =
+                Route.of(drop.notice().tenant(), member).partition(all.size()).orElseThrow();
+        return Lineage.descends(all.get(index), drop.moment().partition());
     }
 
     /**
@@ -208,26 +249,36 @@ public final class RedisSink implements EventSink {
         Set<String> written = new HashSet<>(batch.stream().map(this::key).toList());
         written.removeAll(refused);
         return wrongTypeKeys.removeAll(written)
-                ? restart(line, batch.get(0).moment().partition())
+                ? restart(line, sender(batch.get(0).moment()))
                 : Future.succeededFuture();
     }
 
     /** Stores the new position; fails if the previous one shows that Redis has lost data. */
     private Future<Void> advance(RedisMasters line, Moment last) {
-        String key = line.position(last.partition());
+        int partition = sender(last);
+        String key = line.position(partition);
         return line.send(Keyed.of(Command.SET, key, last.sequence(), "GET")).compose(before -> {
             Position now = new Position(line, last.sequence());
-            Position expected = positions.put(last.partition(), now);
+            Position expected = positions.put(partition, now);
             return (before == null ? 0 : before.toLong()) >= expected.sequence()
                     ? Future.succeededFuture()
-                    : restart(line, last.partition());
+                    : restart(line, partition);
         });
     }
 
     /** Deletes the position, so that Redis gets everything again. */
     private Future<Void> restart(RedisMasters line, int partition) {
-        return line.send(Keyed.of(Command.DEL, line.position(partition)))
-                .compose(gone -> Future.failedFuture("Resending all scores to Redis"));
+        int generation = Lineage.generation(partition);
+        // Inherited scores replace those of all relatives, so these begin anew as well.
+        List<Keyed> reset = generation == 0
+                ? List.of(Keyed.of(Command.DEL, line.position(partition)))
+                : Lineage.descendants(Lineage.root(partition), generation)
+                        .boxed()
+                        .flatMap(one -> Stream.of(
+                                Keyed.of(Command.ZREM, line.complete(), one),
+                                Keyed.of(Command.SET, line.position(one), 0)))
+                        .toList();
+        return line.send(reset).compose(gone -> Future.failedFuture("Resending all scores to Redis"));
     }
 
     @Override
@@ -243,6 +294,11 @@ public final class RedisSink implements EventSink {
         return score.value().isPresent()
                 ? Keyed.of(Command.ZADD, key(told), score.value().get(), score.member())
                 : Keyed.of(Command.ZREM, key(told), score.member());
+    }
+
+    /** The partition that has logged an event, or its heir. */
+    private int sender(Moment moment) {
+        return Lineage.in(Lineage.generation(partitions.get().get(0)), moment.partition());
     }
 
     private String key(Told told) {
