@@ -1,5 +1,7 @@
 package io.windlass.features.leaderboard;
 
+import io.windlass.features.leaderboard.core.BoardDivision;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadCauses;
 import io.windlass.kernel.answer.Answer;
@@ -10,12 +12,17 @@ import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.split.Division;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 
 /** The part of the leaderboards' feature that spans partitions, and announces the winners of a season. */
 interface WinnersDueWork extends ChannelFeature<Leaderboards> {
+    @Override
+    default Division<Leaderboards> division() {
+        return BoardDivision.rules();
+    }
 
     @Override
     default List<Errand<Leaderboards>> errands(Leaderboards committed) {
@@ -36,6 +43,7 @@ interface WinnersDueWork extends ChannelFeature<Leaderboards> {
     @Override
     default Plan<Leaderboards> beforeBatch(
             Map<Integer, Verb.Intent<Leaderboards>> intents, int first, ObjIntConsumer<Answer> onRefused) {
-        return partitions -> Plan.done(Plan.OK);
+        return KeyHomes.beforeBatch(
+                intents.values().iterator().next().spread().orElseThrow().apply(first));
     }
 }

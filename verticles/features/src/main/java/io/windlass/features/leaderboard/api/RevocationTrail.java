@@ -2,6 +2,8 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
@@ -12,6 +14,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -38,13 +41,22 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
+        String id = request.get(LeaderboardFields.ID);
+        return SpreadNames.has(request)
+                ? read(0, partitions)
+                : new KeyHomes(request)
+                        .read(id)
+                        .then(rule -> read(
+                                rule.route(request.tenant(), id)
+                                        .partition(partitions)
+                                        .orElseThrow(),
+                                1));
+    }
+
+    private Step<Leaderboards, Answer> read(int first, int count) {
         var name = BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         NumberKey cursor = LeaderboardFields.cursor(request);
-        int count = SpreadNames.has(request) ? partitions : 1;
-        int first = count == 1
-                ? SpreadNames.routeOf(request, "").partition(partitions).orElseThrow()
-                : 0;
         IntStream indexes = IntStream.range(first, first + count);
         if (LeaderboardFields.usesOffsets(request)) {
             long end = (long) cursor.offset() + limit;
@@ -118,8 +130,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                             return new Finding.Found<>(NumberKey.FOREIGN);
                         }
                         String user = revoked.cause().player().user();
-                        if (state.profiles()
-                                .isErasedAfter(state.leaderboard(board).tenant(), user, sequence)) {
+                        if (isHidden(state, state.leaderboard(board), user, sequence)) {
                             chain.sequences.remove(chain.sequences.size() - 1);
                         } else {
                             chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
@@ -128,5 +139,15 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                     },
                     Optional.of(() -> Plan.OK));
         }
+    }
+
+    /** After a split, both children have the earlier revocations of a spread leaderboard, and the user's shows them. */
+    private static boolean isHidden(Leaderboards state, Leaderboard row, String user, long sequence) {
+        return state.profiles().isErasedAfter(row.tenant(), user, sequence)
+                || (row.rules().isSpread()
+                        && state.forks
+                                .newest()
+                                .filter(fork -> sequence <= fork.sequence() && !fork.owns(Route.of(row.tenant(), user)))
+                                .isPresent());
     }
 }

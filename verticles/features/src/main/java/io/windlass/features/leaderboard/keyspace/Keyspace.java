@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.keyspace;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The hashes and expiries of one partition. A deleted hash loses its name at once and its fields
@@ -74,6 +76,13 @@ public final class Keyspace {
 
     public boolean isEmpty() {
         return keys.count() == 0;
+    }
+
+    /** Whether a committed hash has a {@link BoardKeys#tag}. It may read all of them. */
+    public boolean hasTags() {
+        return changes.byTenant.keySet().stream()
+                .anyMatch(tenant -> hashes(tenant, 0, Integer.MAX_VALUE).stream()
+                        .anyMatch(row -> BoardKeys.tag(row.id()).isPresent()));
     }
 
     /** Whether a committed row of this name was written after {@code sequence}, even one that is gone. */
@@ -244,6 +253,17 @@ public final class Keyspace {
         @Override
         public long memoryBytes() {
             return (long) byTenant.size() * ENTRY_BYTES;
+        }
+    }
+
+    /** Deletes the hashes and expiries that are not wanted. Works on committed rows. */
+    public void keep(Predicate<KeyRow> isWanted) {
+        // The last row fills the place of a removed one.
+        for (int place = (int) keys.count() - 1; place >= 0; place--) {
+            KeyRow row = keys.at(place);
+            if (!isWanted.test(row)) {
+                delete(row);
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.spread;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardCommand;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
@@ -45,7 +46,8 @@ public final class SpreadWrites {
                     ? state.ranges
                             .receivers(there)
                             .mapToObj(to -> new SentCopy(to, state.channels().sent(to)))
-                    : known.stream();
+                    : known.stream()
+                            .filter(copy -> state.ranges.receivers(there).anyMatch(to -> to == copy.to));
             return sent.filter(copy -> state.channels().confirmed(copy.to) < copy.number)
                     .toList();
         }
@@ -71,7 +73,7 @@ public final class SpreadWrites {
     public static Verb.Intent<Leaderboards> intent(
             Request request, String user, Optional<Long> season, Command<Leaderboards> command) {
         if (!SpreadNames.has(request)) {
-            return new Verb.Intent<>(Route.of(request.tenant(), request.get(LeaderboardFields.ID)), command);
+            return new KeyHomes(request).intent(request.tenant(), request.get(LeaderboardFields.ID), command);
         }
         Route home = Route.of(request.tenant(), user);
 
