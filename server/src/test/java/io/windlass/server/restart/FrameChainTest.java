@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -15,6 +16,9 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +87,42 @@ class FrameChainTest {
     }
 
     @Test
+    void aCommandIsDecidedOnceAlsoBehindAnother() {
+        boot(Limits.State.DEFAULT);
+        Counted large = new Counted(large(), new AtomicInteger());
+        machine.partition()
+                .submit(feature, batch(List.of(new RespBatch.Line("ZADD", List.of("go", "1", "a")))), reply -> {});
+        machine.partition().submit(feature, large, replies::add);
+
+        machine.runUntil(() -> size() > 0);
+        crash();
+        machine.boot();
+
+        assertEquals(1, large.decisions.get());
+        assertEquals(MEMBERS, sizeRead());
+        assertTrue(machine.call("GET /v1/leaderboards/{id}/users/{user}/history", "id", "chess", "user", "u0")
+                .isAccepted());
+    }
+
+    private record Counted(RunBatch batch, AtomicInteger decisions) implements Command<Leaderboards> {
+        @Override
+        public int type() {
+            return batch.type();
+        }
+
+        @Override
+        public void write(Sink sink) {
+            batch.write(sink);
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            decisions.incrementAndGet();
+            return batch.decide(state, moment);
+        }
+    }
+
+    @Test
     void aStopWaitsForTheLastFrame() {
         beginToApply();
         List<Integer> repliesAtStop = new ArrayList<>();
@@ -107,15 +148,27 @@ class FrameChainTest {
     }
 
     private void begin(Limits.State state) {
+        boot(state);
+        machine.partition().submit(feature, large(), replies::add);
+    }
+
+    private void boot(Limits.State state) {
         disk = new SimulatedDisk(() -> 0);
         machine = new Machine(disk, state, List.of(feature, FormatFeature.ONLY)).boot();
         machine.formatInUse(FormatFeature.NEWEST);
+    }
+
+    private static RunBatch large() {
         List<RespBatch.Line> lines = new ArrayList<>();
         IntStream.range(1, MEMBERS)
                 .forEach(i -> lines.add(new RespBatch.Line("ZADD", List.of("chess", "1", NAME + i))));
         lines.add(0, new RespBatch.Line("ZADD", List.of("chess", "1", "u0")));
         lines.add(new RespBatch.Line("ZADD", List.of("chess", "2", "u0")));
-        machine.partition().submit(feature, new RunBatch(new RespBatch(0, List.of(), List.of(), lines)), replies::add);
+        return batch(lines);
+    }
+
+    private static RunBatch batch(List<RespBatch.Line> lines) {
+        return new RunBatch(new RespBatch(0, List.of(), List.of(), lines));
     }
 
     private void beginToApply() {

@@ -179,6 +179,11 @@ final class JoinedNode implements AutoCloseable {
         raised.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
     }
 
+    /** Lets its partitions serve the group {@code live} too. */
+    void hostLive() {
+        service.host("live", partitions);
+    }
+
     /** Runs a task on one of its event loops. */
     void run(Runnable task) {
         vertx.runOnContext(nothing -> task.run());

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Connections between nodes of one process, which a test can cut or make silent. */
@@ -31,6 +32,9 @@ final class JoinedPeers {
 
     /** Whether nodes answer forwarded commands as one that does not know them. */
     volatile boolean areCommandsUnknown;
+
+    /** The longest timeout of a call so far, which these connections do not enforce. */
+    final AtomicLong longestMillis = new AtomicLong();
 
     /** A node is there. */
     void join(String name, JoinedNode node) {
@@ -53,6 +57,7 @@ final class JoinedPeers {
             @Override
             public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
                 calls.incrementAndGet();
+                longestMillis.accumulateAndGet(timeout.toMillis(), Math::max);
                 if (cut.contains(node)) {
                     onAnswer.accept(Optional.empty());
                     return;

@@ -5,6 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
+import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.features.leaderboard.LeaderboardFeature;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.resp.RunBatch;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.wallet.Purse;
@@ -95,6 +104,31 @@ class LeaderChangeTest {
             cluster.peers.cut("a");
             // then
             freeze.join().problem(504, "outcome-unknown", "unknown", "same-id");
+        }
+    }
+
+    @Test
+    void aStepThatMayTakeManyFramesGetsMoreTimeThanATransfer() throws Exception {
+        try (JoinedCluster cluster = funded()) {
+            start(cluster, "b", "t-1", "1.00").join().expect(200);
+            assertEquals(PeerCalls.TIMEOUT.toMillis(), cluster.peers.longestMillis.get());
+            cluster.node("a").raiseFormat(1);
+            cluster.node("b").hostLive();
+            LeaderboardFeature feature = JoinedNode.FEATURES.stream()
+                    .filter(LeaderboardFeature.class::isInstance)
+                    .map(LeaderboardFeature.class::cast)
+                    .findFirst()
+                    .orElseThrow();
+            RespBatch batch =
+                    new RespBatch(0, List.of(), List.of(), List.of(new RespBatch.Line("RENAME", List.of("a", "b"))));
+            Verb.Intent<Leaderboards> intent = new Verb.Intent<>(Route.of(0, "a"), new RunBatch(batch));
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+
+            cluster.node("b")
+                    .run(() -> cluster.node("b").service.run(feature, count -> Plan.submit(intent), reply::complete));
+
+            assertTrue(reply.join().isAccepted(), reply.join()::toString);
+            assertEquals(60_000, cluster.peers.longestMillis.get());
         }
     }
 

@@ -3,6 +3,7 @@ package io.windlass.server.it.leaderboard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.client.Await;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
@@ -81,6 +82,34 @@ class RedisMirrorIT {
             } finally {
                 server.destroyForcibly().waitFor();
             }
+        }
+    }
+
+    @Test
+    void aDeletedIdKeepsItsPartitioningSinceTheDeletionMayReachRedisLast() throws Exception {
+        int port = Launch.freePort();
+        Launch launch = Launch.on(directory.resolve("node"))
+                .with("redis.server=redis://127.0.0.1:" + Launch.freePort())
+                .with("resp.port=" + port)
+                .with("groups.live.partitions=3");
+        String single = "{\"id\":\"%s\"}";
+        String hash = "{\"id\":\"%s\",\"partition\":\"hash\"}";
+        try (RunningServer node = launch.startReady();
+                Redis windlass = new Redis(port)) {
+            Client client = node.client();
+            client.post("/v1/leaderboards", single.formatted("chess")).expect(201);
+            client.post("/v1/leaderboards", hash.formatted("go")).expect(201);
+            client.delete(BOARD).expect(200);
+            client.delete("/v1/leaderboards/go").expect(200);
+
+            client.post("/v1/leaderboards", hash.formatted("chess"))
+                    .problem(409, "partitioning-differs", "not-executed", "never");
+            client.post("/v1/leaderboards", single.formatted("go"))
+                    .problem(409, "partitioning-differs", "not-executed", "never");
+            assertEquals("-ERR " + LeaderboardRejection.PARTITIONING_DIFFERS.title(), windlass.send("ZADD go 1 a"));
+
+            assertEquals(":1", windlass.send("ZADD chess 1 a"));
+            client.post("/v1/leaderboards", hash.formatted("go")).expect(201);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.kernel.format;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordEvent;
@@ -10,9 +11,9 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.TableSource;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +40,17 @@ public final class StagedChain {
                 RecordTable.of("chain-progress", Integer.class, ChainProgress.class);
     }
 
-    record ChainPart(int index, String base64) {
+    record Piece(ByteBuffer bytes) {
+        void write(Sink sink) {
+            sink.longBlob(bytes.array());
+        }
+
+        static Piece read(Source source) {
+            return new Piece(ByteBuffer.wrap(source.longBlob()));
+        }
+    }
+
+    record ChainPart(int index, Piece piece) {
         static final RecordTable<Integer, ChainPart> ROWS =
                 RecordTable.of("chain-parts", Integer.class, ChainPart.class);
     }
@@ -94,8 +105,7 @@ public final class StagedChain {
         long length = encoded.length;
         for (int i = 0; i < count; i++) {
             byte[] part = Arrays.copyOfRange(encoded, (int) (length * i / count), (int) (length * (i + 1) / count));
-            events.add(new ChainStaged(
-                    new StageChain(count, new ChainPart(i, Base64.getEncoder().encodeToString(part)))));
+            events.add(new ChainStaged(new StageChain(count, new ChainPart(i, new Piece(ByteBuffer.wrap(part))))));
         }
         return events;
     }
@@ -118,7 +128,7 @@ public final class StagedChain {
     public byte[] copy() {
         Sink all = new Sink(1 << 16);
         for (int i = 0; i < parts.count(); i++) {
-            all.raw(Base64.getDecoder().decode(parts.find(i).orElseThrow().base64));
+            all.raw(parts.find(i).orElseThrow().piece.bytes.array());
         }
         return all.toBytes();
     }

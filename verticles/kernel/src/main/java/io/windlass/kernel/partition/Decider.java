@@ -250,13 +250,7 @@ final class Decider {
         if (logged.answer().isEmpty() || !logged.events().stream().allMatch(builder::fitsAlone)) {
             return Optional.of(Outcome.answered(builder.tooLarge()));
         }
-        if (builder.count() == 0) {
-            chain.begin(
-                    waiting,
-                    logged,
-                    later -> orFallback(
-                            (Outcome.Logged<S>) fetching.decide(waiting, later).orElseThrow()));
-        }
+        chain.begin(waiting, logged);
         return Optional.empty();
     }
 

@@ -7,14 +7,12 @@ import io.windlass.kernel.format.StagedChain;
 import io.windlass.kernel.partition.events.EventCodec;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * An outcome that takes consecutive frames. Its leader decides nothing between them, and every replica holds questions
@@ -45,24 +43,18 @@ final class FrameChain {
         this.partBytes = Math.min(PART_BYTES_MAX, frameBytes / 4);
     }
 
-    /**
-     * Takes over an outcome at the start of a frame.
-     *
-     * @param decide decides the command again: events may name their sequences, which the copy moves back
-     */
-    <S> void begin(WaitingCommand<S> waiting, Outcome.Logged<S> outcome, Function<Moment, Outcome.Logged<S>> decide) {
+    /** Takes over the outcome that was decided last. Its copy comes first, and moves its events back. */
+    <S> void begin(WaitingCommand<S> waiting, Outcome.Logged<S> outcome) {
         Optional<Hosted<Formats>> formats = codec.formats().filter(any -> builder.takes(StagedChain.END));
-        Outcome.Logged<S> moved = outcome;
-        List<Event<Formats>> staging = List.of();
+        List<Event<S>> events = outcome.events();
         if (formats.isPresent()) {
-            int parts = builder.encode(outcome.events()).length / partBytes + 1;
-            Moment first = builder.next();
-            moved = decide.apply(new Moment(first.partition(), first.sequence() + parts, first.timeNanos()));
-            staging = StagedChain.staging(builder.encode(moved.events()), parts);
+            int parts = builder.encode(events).length / partBytes + 1;
+            long first = builder.next().sequence();
+            events = events.stream().map(event -> event.moved(first, parts)).toList();
+            StagedChain.staging(builder.encode(events), parts).forEach(event -> add(formats.get(), event));
         }
-        sender = Optional.of(new Sender(waiting.onReply(), moved.answer().orElseThrow()));
-        staging.forEach(event -> add(formats.orElseThrow(), event));
-        moved.events().forEach(event -> add(waiting.hosted(), event));
+        sender = Optional.of(new Sender(waiting.onReply(), outcome.answer().orElseThrow()));
+        events.forEach(event -> add(waiting.hosted(), event));
         formats.ifPresent(hosted -> add(hosted, StagedChain.END));
     }
 
@@ -93,9 +85,14 @@ final class FrameChain {
         return !unwritten.isEmpty();
     }
 
-    /** Fills the frame with the next events. */
+    /** The number of waiting commands that it counts as: its next frame does not wait for the one in flight. */
+    int backlog() {
+        return isWriting() ? Short.MAX_VALUE : 0;
+    }
+
+    /** Fills the frame with the next events, unless it has those of earlier commands. */
     void write() {
-        if (!isWriting()) {
+        if (!isWriting() || builder.count() > 0) {
             return;
         }
         while (isWriting() && builder.room() > 0 && builder.add(unwritten.element().event)) {

@@ -132,7 +132,7 @@ public final class Partition implements Consensus.Listener {
                     && upkeep.hasRoom(fetching::leaveAll)
                     && (inbox.hasNext() || builder.chain.isWriting())
                     && decider.hasRoom()
-                    && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
+                    && inFlight.hasRoom(limits, inbox.commands() + builder.chain.backlog(), decider.hasSteps())) {
                 decideFrame();
             }
         });

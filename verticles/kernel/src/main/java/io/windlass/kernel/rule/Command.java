@@ -87,6 +87,11 @@ public interface Command<S> {
         return false;
     }
 
+    /** Whether its outcome may take many frames, so that a follower waits longer for the leader's answer. */
+    default boolean isLong() {
+        return false;
+    }
+
     /** Whether the plan of its intent runs in a group of one partition too. */
     default boolean isAlwaysPlanned() {
         return false;

@@ -61,6 +61,14 @@ public interface Event<S> {
         return this;
     }
 
+    /**
+     * This event if its outcome, decided at the sequence {@code first}, is logged {@code by} sequences later. That
+     * happens to an outcome of several frames, and changes the events that name an earlier one of them.
+     */
+    default Event<S> moved(long first, int by) {
+        return this;
+    }
+
     /** The inverse of {@link #compact}, from rows that never change. */
     default Event<S> expanded(S state) {
         return this;

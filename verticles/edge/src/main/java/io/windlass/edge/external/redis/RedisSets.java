@@ -57,6 +57,11 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
             STRETCH.replace("ZREV", "Z").replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
 
     @Override
+    public boolean hasSeveralWriters() {
+        return partitions > 1;
+    }
+
+    @Override
     public boolean isThere() {
         return true;
     }

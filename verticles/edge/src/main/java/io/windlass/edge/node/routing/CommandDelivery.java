@@ -13,6 +13,7 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -35,6 +36,9 @@ import java.util.stream.IntStream;
  */
 final class CommandDelivery {
     private static final Backoff BACKOFF = new Backoff(4, 128);
+
+    /** The leader bounds the wait for each frame, and a call to a silent node ends with its connection. */
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(1);
 
     private final PartitionVerticle partition;
     private final KnownLeader leadership;
@@ -131,8 +135,10 @@ final class CommandDelivery {
         isAsking = true;
         asked = node;
         awaitLeader();
-        peers.call(node, request, answer -> comeHome(() -> answered(node, current, answer)));
-        if (current > 1) {
+        boolean isLong = commands.isLong();
+        Duration timeout = isLong ? LONG_TIMEOUT : PeerCalls.TIMEOUT;
+        peers.call(node, request, timeout, answer -> comeHome(() -> answered(node, current, answer)));
+        if (current > 1 && !isLong) {
             // The remote node starts a fresh timeout, so a retry enforces the deadline locally.
             long leftNanos = Math.max(0, deadlineNanos - System.nanoTime());
             home.later(() -> guarded(() -> answered(node, current, Optional.empty())), leftNanos);

@@ -96,6 +96,11 @@ final class ListedCommands<S> implements OpenCommands {
     }
 
     @Override
+    public boolean isLong() {
+        return commands.stream().anyMatch(Command::isLong);
+    }
+
+    @Override
     public void take(byte[] answer) {
         Source source = new Source(answer);
         for (int index : open) {

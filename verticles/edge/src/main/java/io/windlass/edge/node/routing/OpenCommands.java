@@ -30,6 +30,11 @@ interface OpenCommands {
         return Formats.FIRST;
     }
 
+    /** Whether one of them may take many frames. */
+    default boolean isLong() {
+        return false;
+    }
+
     /** Decodes the remote node's answer to {@link #request}. */
     void take(byte[] answer);
 

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
@@ -83,7 +84,11 @@ record NewBoard(
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
         }
-        Optional<Leaderboard> taken = state.find(BoardKeys.name(command.tenant(), command.id()))
+        Id128 name = BoardKeys.name(command.tenant(), command.id());
+        if (state.lifecycle().wouldMixCopies(name, command.rules().isSpread())) {
+            return new Finding.Found<>(Answer.rejected(LeaderboardRejection.PARTITIONING_DIFFERS));
+        }
+        Optional<Leaderboard> taken = state.find(name)
                 .filter(existing -> command.rules().isSpread())
                 .filter(existing -> !existing.rules().isSpread());
         return new Finding.Found<>(taken.map(existing ->

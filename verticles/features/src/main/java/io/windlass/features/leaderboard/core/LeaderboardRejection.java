@@ -35,7 +35,13 @@ public enum LeaderboardRejection implements Rejection {
     /** The leaderboard needs an external engine, but none is configured. */
     BACKEND_MISSING(1097, 409, Retry.NEVER, "The node has no Redis: set redis.server"),
     /** A member's score differs from the one that the command expects. */
-    SCORES_CHANGED_MEANWHILE(1098, 409, Retry.SAME_ID, "A score was modified concurrently");
+    SCORES_CHANGED_MEANWHILE(1098, 409, Retry.SAME_ID, "A score was modified concurrently"),
+    /** See {@link Lifecycle#wouldMixCopies}. */
+    PARTITIONING_DIFFERS(
+            1099,
+            409,
+            Retry.NEVER,
+            "A deleted leaderboard with another partitioning had this id, and its copy in Redis: use another id");
 
     private final Terms terms;
 

@@ -91,6 +91,18 @@ public final class Lifecycle {
         return successors.find(first).map(Successor::newest).orElse(first);
     }
 
+    /**
+     * Whether a new leaderboard would share its sets in the external engine with a deleted one that other partitions
+     * have written. Their deletion could arrive after its scores. Only refusals may depend on this.
+     */
+    public boolean wouldMixCopies(Id128 name, boolean isSpread) {
+        return state.sets().hasSeveralWriters()
+                && names.find(Key.of(name))
+                        .map(first -> state.leaderboard(newest(first.handle())))
+                        .filter(row -> row.isDeleted() && row.rules().isSpread() != isSpread)
+                        .isPresent();
+    }
+
     /** The commands that the leader sends by itself. Reads committed rows only. */
     public List<Command<Leaderboards>> due(Deadlines deadlines, int tombstonesKept) {
         return Stream.of(

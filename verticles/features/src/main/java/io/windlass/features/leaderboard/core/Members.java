@@ -1,9 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -91,6 +93,16 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
         return leaderboard
                 .flatMap(there -> state.score(member(there, player)))
                 .map(row -> row.points().first());
+    }
+
+    /** Whether an entry of the leaderboard with the key {@code name} has a sub-score, a name or metadata. */
+    public boolean hasMoreThanScore(Id128 name, Entry entry) {
+        Leaderboard row = leaderboard.orElseThrow();
+        return entry.points().second() != 0
+                || (!state.profiles().isEmpty()
+                        && !state.profiles()
+                                .of(row, member(row, BoardKeys.member(name, entry.user())))
+                                .equals(Profile.NONE));
     }
 
     private static Id128 member(Leaderboard leaderboard, Id128 player) {

@@ -114,6 +114,9 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
+        if (found.isEmpty() && state.lifecycle().wouldMixCopies(name(), false)) {
+            return Outcome.refused(LeaderboardRejection.PARTITIONING_DIFFERS);
+        }
         if (found.isEmpty() && !state.hasRoomForSeason()) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
         }

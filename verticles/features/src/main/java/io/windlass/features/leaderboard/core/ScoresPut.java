@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.record.Width;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
@@ -59,6 +60,15 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     @Override
     public void countBusinessEvents(Leaderboards state, Moment moment, Consumer<String> counter) {
         // A score is no business event.
+    }
+
+    @Override
+    public Event<Leaderboards> moved(long first, int by) {
+        return new ScoresPut(
+                result,
+                season,
+                cause,
+                changes.stream().map(one -> one.moved(first, by)).toList());
     }
 
     /** The player that a change is about. */

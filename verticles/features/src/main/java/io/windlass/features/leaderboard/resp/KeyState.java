@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
@@ -11,6 +12,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,9 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
 
     private static final Answer TOO_MANY =
             RedisArguments.refusal("the command reads at most " + MEMBERS_MAX + " members of its sources");
+    private static final Answer MORE_THAN_SCORES =
+            RedisArguments.refusal("members have names, metadata or sub-scores, which RENAME cannot move:"
+                    + " ZUNIONSTORE copies the scores alone");
 
     static String typeOf(Leaderboards state, Id128 name, Moment now) {
         if (state.keys().hash(name, now).isPresent()) {
@@ -66,8 +71,16 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
         return members > MEMBERS_MAX ? Plan.done(TOO_MANY) : Plan.reserve(members * MEMBER_BYTES);
     }
 
-    /** Reads a key with up to {@code limit} members, or with those {@code among} some names. */
-    record ReadKey(Id128 name, int limit, Optional<List<String>> among) implements Lookup<Leaderboards, KeyState> {
+    /**
+     * Reads a key with up to {@code limit} members, or with those {@code among} some names.
+     *
+     * @param isMove whether to refuse members that have more than a score
+     */
+    record ReadKey(
+            Id128 name,
+            int limit,
+            Optional<List<String>> among,
+            @Since(4) boolean isMove) implements Lookup<Leaderboards, KeyState> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<KeyState> found) {
             Members members = Members.of(state, name, now);
@@ -76,6 +89,10 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
             }
             if (limit != NO_MEMBERS && members.size() > limit) {
                 return new Finding.Found<>(TOO_MANY);
+            }
+            List<LeaderboardView.Entry> entries = limit == NO_MEMBERS ? List.of() : members.read(0, members.size());
+            if (isMove && entries.stream().anyMatch(one -> members.hasMoreThanScore(name, one))) {
+                return new Finding.Found<>(MORE_THAN_SCORES);
             }
             long expiry = state.keys()
                     .find(name)
@@ -86,19 +103,21 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
             return Lookup.done(
                     found,
                     new KeyState(
-                            typeOf(state, name, now), expiry, members.size(), !members.isOwned(), wanted(members)));
+                            typeOf(state, name, now),
+                            expiry,
+                            members.size(),
+                            !members.isOwned(),
+                            wanted(members, entries)));
         }
 
-        private List<ReplaceMembers.Member> wanted(Members members) {
+        private List<ReplaceMembers.Member> wanted(Members members, List<LeaderboardView.Entry> entries) {
             if (among.isPresent()) {
                 return ReplaceMembers.Member.among(members, name, among.get());
             }
-            return limit == NO_MEMBERS
-                    ? List.of()
-                    : members.read(0, members.size()).stream()
-                            .map(one -> new ReplaceMembers.Member(
-                                    one.user(), one.points().first()))
-                            .toList();
+            return entries.stream()
+                    .map(one ->
+                            new ReplaceMembers.Member(one.user(), one.points().first()))
+                    .toList();
         }
     }
 }

@@ -11,7 +11,6 @@ import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
@@ -34,16 +33,22 @@ record KeySteps(int tenant, String key) {
 
     /** Reads the key with its members, and refuses more than {@code limit}. */
     Step<Leaderboards, KeyState> read(int limit) {
-        return read(limit, Optional.empty());
+        return read(limit, Optional.empty(), false);
     }
 
-    private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among) {
-        return Plan.read(KeyRoutes.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among));
+    /** Reads the key with all members, and refuses if a copy of their scores would lose something. */
+    Step<Leaderboards, KeyState> readToMove() {
+        return read(KeyState.MEMBERS_MAX, Optional.empty(), true);
+    }
+
+    private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among, boolean isMove) {
+        return Plan.read(
+                KeyRoutes.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among, isMove));
     }
 
     /** Reads the key with those of {@code names} that it has, however large it is. */
     Step<Leaderboards, KeyState> readAmong(List<String> names) {
-        return read(KeyState.NO_MEMBERS, Optional.of(names));
+        return read(KeyState.NO_MEMBERS, Optional.of(names), false);
     }
 
     Step<Leaderboards, Answer> submit(Command<Leaderboards> command) {

@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -89,7 +90,10 @@ public interface RedisPort extends Feature<Leaderboards>, RespBatch.Planner<Lead
                 .filter(key -> BoardKeys.tag(key).isPresent())
                 .findFirst()
                 .orElse("");
-        return partitions -> new KeyHomes(edge).fix(tagged, partitions).then(rule -> {
+        KeyHomes homes = new KeyHomes(edge);
+        boolean isRead = batch.lines().stream()
+                .allMatch(line -> CommandParts.command(line).access() == Endpoint.Scope.READ);
+        return partitions -> (isRead ? homes.read(tagged) : homes.fix(tagged, partitions)).then(rule -> {
             Answer crossing = rule == KeyRule.COLONS && !tagged.isEmpty()
                     ? BatchPlan.TAGS_IGNORED
                     : Answer.rejected(KeyRejection.CROSS_SLOT);

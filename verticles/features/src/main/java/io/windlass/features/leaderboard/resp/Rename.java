@@ -46,7 +46,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         }
         return KeyState.reserve(source.size())
                 .then(from::watch)
-                .then(watched -> from.read(KeyState.MEMBERS_MAX).then(all -> move(all, watched)));
+                .then(watched -> from.readToMove().then(all -> move(all, watched)));
     }
 
     private Step<Leaderboards, Answer> move(KeyState source, WatchedKey watched) {

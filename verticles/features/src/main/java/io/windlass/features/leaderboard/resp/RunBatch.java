@@ -46,6 +46,11 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
     }
 
     @Override
+    public boolean isLong() {
+        return true;
+    }
+
+    @Override
     public int bytes() {
         return RecordCommand.super.bytes()
                 + batch.lines().stream()

@@ -7,4 +7,11 @@ package io.windlass.features.leaderboard.score;
  * @param before the previous score
  * @param after the new points
  */
-public record ScoreChange(int entry, Held before, Points after) {}
+public record ScoreChange(int entry, Held before, Points after) {
+    /** This change if the events from the sequence {@code first} on are logged {@code by} sequences later. */
+    public ScoreChange moved(long first, int by) {
+        return before.since() < first
+                ? this
+                : new ScoreChange(entry, new Held(before.points(), before.since() + by), after);
+    }
+}

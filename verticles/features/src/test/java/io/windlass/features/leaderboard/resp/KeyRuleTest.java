@@ -120,6 +120,7 @@ class KeyRuleTest {
         sendAsReleased("ZADD game:{} 1 a");
         edge = new Edge(group, 3);
         assertEquals("0", send("ZCARD game:{u1}"));
+        assertEquals("0 0", exec("ZCARD game:{u1}", "EXISTS game:{u1} {u2}"));
         edge = new Edge(group, 4);
 
         group.call("POST /v1/leaderboards", "id", "game:{u1}");

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.LeaderboardFeature;
@@ -9,6 +10,8 @@ import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -23,6 +26,9 @@ import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.Served;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,7 +76,9 @@ class RunBatchTest {
                             new Served(Plans.run(count -> CommandParts.steps(0, line, count), List.of(single)), false))
                     .toList();
 
-            Answer actual = live.submit(new RunBatch(new RespBatch(0, List.of(""), List.of(), lines)));
+            RunBatch batch = new RunBatch(new RespBatch(0, List.of(""), List.of(), lines));
+            live.ask((state, now) -> checkMoved(batch, state, now));
+            Answer actual = live.submit(batch);
 
             assertEquals(
                     texts(RunBatch.unpack(RunBatch.pack(expected))), texts(RunBatch.unpack(actual)), lines::toString);
@@ -81,6 +89,21 @@ class RunBatchTest {
         }
         live.commitAll();
         FeatureContract.checkReplay(feature, live, 9);
+    }
+
+    private static Finding<Leaderboards> checkMoved(RunBatch batch, Leaderboards state, Moment now) {
+        long first = now.sequence() + 1;
+        if (batch.decide(state, new Moment(now.partition(), first, now.timeNanos()))
+                instanceof Outcome.Logged<Leaderboards> logged) {
+            var later = (Outcome.Logged<Leaderboards>)
+                    batch.decide(state, new Moment(now.partition(), first + 99, now.timeNanos()));
+            assertEquals(
+                    later.events(),
+                    logged.events().stream()
+                            .map(event -> event.moved(first, 99))
+                            .toList());
+        }
+        return new Finding.Found<>(Plan.OK);
     }
 
     private static String any(Random random) {
@@ -197,6 +220,24 @@ class RunBatchTest {
 
         assertTrue(JsonText.of(open("incr")).startsWith("DONE"));
         assertTrue(exec("DEL @k").contains("forbidden"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name", "metadata", "subscore"})
+    void aRenameThatWouldDropSomethingIsRefused(String field) {
+        exec("ZADD @k 9 plain", "ZADD @l 1 old", "ZADD @bare 1 a");
+        Object value = Map.of("name", "Ann", "metadata", Map.of("car", "red"), "subscore", 3L)
+                .get(field);
+        assertTrue(JsonText.of(group.call(
+                        "POST /v1/leaderboards/{id}/scores", "id", HERE + "k", "user", "a", "delta", 1L, field, value))
+                .startsWith("DONE"));
+
+        exec("RENAME @k @l");
+        assertTrue(assertInstanceOf(Malformed.class, served.get(0).answer())
+                .detail()
+                .contains("RENAME cannot move"));
+
+        assertEquals("2 1 1 2", exec("ZCARD @k", "ZCARD @l", "RENAMENX @bare @new", "ZUNIONSTORE @l 1 @k"));
     }
 
     @Test

@@ -27,6 +27,11 @@ public interface SortedSets {
     /** Whether an engine is configured. */
     boolean isThere();
 
+    /** Whether several partitions feed it. Their notices arrive in no common order. */
+    default boolean hasSeveralWriters() {
+        return false;
+    }
+
     /** Reads up to {@code count} members of a set, starting at {@code place}. */
     void read(int tenant, String set, boolean isAscending, long place, int count, Consumer<Optional<Stretch>> onRead);
 
