@@ -59,6 +59,11 @@ public record RedisSets(RedisClient client, Supplier<List<Integer>> partitions) 
             STRETCH.replace("ZREV", "Z").replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
 
     @Override
+    public boolean hasSeveralWriters() {
+        return partitions > 1;
+    }
+
+    @Override
     public boolean isThere() {
         return true;
     }
