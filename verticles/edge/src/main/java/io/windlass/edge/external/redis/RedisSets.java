@@ -60,7 +60,7 @@ public record RedisSets(RedisClient client, Supplier<List<Integer>> partitions) 
 
     @Override
     public boolean hasSeveralWriters() {
-        return partitions > 1;
+        return partitions.get().size() > 1;
     }
 
     @Override
