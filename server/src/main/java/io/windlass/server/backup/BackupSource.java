@@ -7,7 +7,6 @@ import io.windlass.edge.locations.TrailCopy;
 import io.windlass.edge.locations.TrailStore;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.edge.store.StoredView;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -120,12 +119,12 @@ final class BackupSource implements ReadableDisk {
     /** Copies the location histories; those of a placed partition come from a node that has it. */
     void copyLocations(CopyTarget target) throws IOException {
         copyLocations(local, TrailStore.DIRECTORY, target);
+        String copied = "";
         for (int partition : partitions(this)) {
-            // The descendants of a partition share its directory.
-            int root = Lineage.root(partition);
-            if (GroupKind.having(partition) == GroupKind.LIVE
-                    && partition == Lineage.in(Lineage.generation(partition), root)) {
-                String directory = TrailCopy.directory(root);
+            // The descendants of a partition follow each other, and share its directory.
+            String directory = TrailCopy.directory(partition);
+            if (GroupKind.having(partition) == GroupKind.LIVE && !directory.equals(copied)) {
+                copied = directory;
                 copyLocations(whole(holders.of(partition), directory, TrailCopy.PARTIAL), directory, target);
             }
         }

@@ -20,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The number of partitions of each group, stored in the data directory at first start, and how often each has split since.
+ * The number of partitions of each group, stored in the data directory at first start, and how often each has split
+ * since.
  */
 public final class GroupCounts {
     /** The name of the file in a data directory. */

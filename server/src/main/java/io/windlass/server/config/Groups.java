@@ -59,7 +59,8 @@ public record Groups(
         PartitionGroup group = counts.group(kind, wanted);
         if (group.in(0).partitions() != wanted) {
             LOG.warn(
-                    "{}={} is ignored: the group began with {} partitions, and only a split changes their number. Set {}={}",
+                    "{}={} is ignored: the group began with {} partitions, and only a split changes their number."
+                            + " Set {}={}",
                     setting.key(),
                     wanted,
                     group.in(0).partitions(),

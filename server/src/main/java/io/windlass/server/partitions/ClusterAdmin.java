@@ -17,9 +17,8 @@ import io.windlass.kernel.placement.PlacedNode;
 import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.Planner;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.replica.HostedPartition;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -121,14 +120,15 @@ public record ClusterAdmin(
 
     /** Removes {@code node} from all partitions led here; completes with those that it has left. */
     private Future<List<String>> removeFromLed(String node) {
-        Map<Integer, Future<Boolean>> removals = new ConcurrentSkipListMap<>();
-        partitions
-                .replicas()
-                .forEach(replica -> removals.put(replica.watch().standing().partition(), replica.remove(node)));
-        return Future.all(List.copyOf(removals.values()))
-                .map(done -> removals.keySet().stream()
-                        .filter(number -> removals.get(number).result())
-                        .map(Object::toString)
+        List<HostedPartition> replicas = partitions.replicas().toList();
+        List<Future<Boolean>> removals =
+                replicas.stream().map(replica -> replica.remove(node)).toList();
+        return Future.all(removals)
+                .map(done -> replicas.stream()
+                        .filter(replica ->
+                                removals.get(replicas.indexOf(replica)).result())
+                        .map(replica ->
+                                String.valueOf(replica.watch().standing().partition()))
                         .toList());
     }
 

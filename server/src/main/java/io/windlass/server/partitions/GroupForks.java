@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the partitions of a group on this node by their children: when the driver of a split says so, or when another
- * node turns out to have them. Used on the loop of the node's partitions.
+ * Replaces the partitions of a group on this node by their children: when the driver of a split says so, or when
+ * another node turns out to have them. Used on the loop of the node's partitions.
  */
 final class GroupForks {
     private static final Logger LOG = LoggerFactory.getLogger(GroupForks.class);
@@ -57,7 +57,12 @@ final class GroupForks {
         this.maker = maker;
         this.partitions = partitions;
         this.files = files;
-        this.steps = new SplitSteps(context, maker, partitions, files.disk().budget(), peers);
+        this.steps = new SplitSteps(
+                context,
+                maker,
+                partitions,
+                new SplitRoom(maker.config(), files.disk().budget()),
+                peers);
         this.driver = new SplitDriver(context, maker.service(), steps);
     }
 

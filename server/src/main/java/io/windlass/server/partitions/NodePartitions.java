@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -229,8 +228,8 @@ public final class NodePartitions {
     List<NodePartition> take(PartitionGroup group) {
         openings.remove(group.kind());
         return group.numbers().stream()
+                .filter(all::containsKey)
                 .map(all::remove)
-                .filter(Objects::nonNull)
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.server.config.PartitionGroup;
+import java.util.Locale;
 
 /**
  * A stage of a split, as its driver tells every node. The answer is the node's reason against the split, or empty.
@@ -57,5 +58,10 @@ record SplitNotice(String group, int generation, Step step, String detail) {
     static SplitNotice read(byte[] bytes) {
         Source source = new Source(bytes);
         return new SplitNotice(source.text(), source.u8(), Step.CODES.get(source.u8()), source.text());
+    }
+
+    /** The step as {@code GET /v1/cluster} shows it. */
+    String state() {
+        return step.name().toLowerCase(Locale.ROOT);
     }
 }

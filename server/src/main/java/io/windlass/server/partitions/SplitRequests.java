@@ -15,7 +15,6 @@ import io.windlass.kernel.format.SplitState.Report;
 import io.windlass.kernel.format.SplitState.Stage;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.rule.Command;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionGroup;
@@ -24,7 +23,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Checks a request to split a group, and logs it in the group's lowest partition. Used on the loop of the node's partitions. */
+/**
+ * Checks a request to split a group, and logs it in the group's lowest partition. Used on the loop of the node's
+ * partitions.
+ */
 record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes) {
     Future<Answer> split(String name, int count, boolean isDryRun) {
         Optional<PartitionGroup> found = maker.config()
@@ -74,8 +76,7 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
     }
 
     private Future<Answer> check(PartitionGroup group, Supplier<Future<Answer>> then) {
-        ClusterView view = partitions.cluster();
-        if (!view.moves(view.placement()).isEmpty()) {
+        if (partitions.cluster().hasMoves()) {
             return later("replicas are moving: wait until GET /v1/cluster lists no moves");
         }
         return nodes.tell(SplitNotice.of(group, SplitNotice.Step.CHECKING))

@@ -5,19 +5,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.cluster.PeerNetwork;
-import io.windlass.edge.disk.DiskBudget;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.GroupSplits;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.placement.PlacedNode;
-import io.windlass.kernel.ports.MemoryPool;
-import io.windlass.server.config.MemoryBudget;
 import io.windlass.server.config.PartitionGroup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -39,22 +35,19 @@ final class SplitSteps {
 
     private static final long LOOK_MILLIS = 5;
 
-    /** A child copies the open segment, and begins another. */
-    private static final int SEGMENTS_NEEDED = 2;
-
     private final Context context;
     private final Replicas maker;
     private final NodePartitions partitions;
-    private final DiskBudget disk;
+    private final SplitRoom room;
     private final Optional<PeerNetwork> peers;
     private final Map<String, SplitNotice> newest = new ConcurrentSkipListMap<>();
 
     SplitSteps(
-            Context context, Replicas maker, NodePartitions partitions, DiskBudget disk, Optional<PeerNetwork> peers) {
+            Context context, Replicas maker, NodePartitions partitions, SplitRoom room, Optional<PeerNetwork> peers) {
         this.context = context;
         this.maker = maker;
         this.partitions = partitions;
-        this.disk = disk;
+        this.room = room;
         this.peers = peers;
         peers.ifPresent(network -> network.calls(PeerLink.SPLITS)
                 .serve((node, request, onAnswer) -> context.runOnContext(nothing -> take(SplitNotice.read(request))
@@ -89,7 +82,7 @@ final class SplitSteps {
                                     .orElseThrow()
                                     .in(notice.generation() + 1)
                                     .partitions());
-                    out.text("state", notice.step().name().toLowerCase(Locale.ROOT));
+                    out.text("state", notice.state());
                     out.text("detail", notice.detail());
                 })
                 .toList();
@@ -139,7 +132,11 @@ final class SplitSteps {
         }
         return switch (notice.step()) {
             case CHECKING ->
-                Future.succeededFuture(obstacle(group).map(this::named).orElse(""));
+                Future.succeededFuture(room.obstacle(
+                                partitions.tableBytes(group), replicas(group).count())
+                        .or(() -> partitions.trouble().map(why -> "is not ready: " + why))
+                        .map(this::named)
+                        .orElse(""));
             case REQUESTED -> Future.succeededFuture("");
             case PREPARING ->
                 Future.join(replicas(group).map(this::snapshot).toList()).map("");
@@ -163,26 +160,6 @@ final class SplitSteps {
         return group.numbers().stream()
                 .flatMap(number -> partitions.partition(number).stream())
                 .filter(PartitionVerticle::isLocal);
-    }
-
-    /** Each child loads all tables of its parent before it drops half of them. */
-    private Optional<String> obstacle(PartitionGroup group) {
-        MemoryBudget memory = maker.config().memory();
-        long tables = partitions.tableBytes(group);
-        long free = memory.limit()
-                - memory.pools().values().stream().mapToLong(MemoryPool::used).sum();
-        if (free < 2 * tables) {
-            return Optional.of("needs " + 2 * tables + " bytes of free memory for the split, and has " + free
-                    + ": raise its heap");
-        }
-        long files = 2 * tables
-                + replicas(group).count() * SEGMENTS_NEEDED * maker.config().segmentBytes();
-        long room = disk.freeBytes() - disk.reserveBytes();
-        if (room < files) {
-            return Optional.of("needs " + files + " bytes of free disk for the split, and has " + Math.max(0, room)
-                    + ": make room");
-        }
-        return partitions.trouble().map(why -> "is not ready: " + why);
     }
 
     private Future<Void> snapshot(PartitionVerticle partition) {

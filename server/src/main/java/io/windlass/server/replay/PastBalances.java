@@ -16,12 +16,10 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Published;
 import io.windlass.kernel.partition.events.LogReplay;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Writes the accounts of partitions that were replayed as {@code GET /v1/accounts} lists them, then
@@ -33,31 +31,10 @@ final class PastBalances {
 
     private PastBalances() {}
 
-    static void write(List<Feature<?>> features, List<LogReplay> replays, int tenant, PrintStream out)
-            throws IOException {
-        List<LogReplay> partitions = ofOneGeneration(replays);
+    static void write(List<Feature<?>> features, List<LogReplay> partitions, int tenant, PrintStream out) {
         for (Feature<?> feature : features) {
             write(feature, partitions, tenant, out);
         }
-    }
-
-    /** Siblings have the same rows before their split, and begin one after the other. */
-    private static List<LogReplay> ofOneGeneration(List<LogReplay> replays) throws IOException {
-        int generation = replays.stream()
-                .mapToInt(one -> one.ancestry().ends().size())
-                .max()
-                .orElseThrow();
-        Map<Integer, LogReplay> partitions = new TreeMap<>();
-        for (LogReplay replay : replays) {
-            while (replay.ancestry().ends().size() < generation) {
-                if (!replay.split().divide()) {
-                    throw new IOException(
-                            "the partitions were splitting at that time: name one a second earlier or later");
-                }
-            }
-            partitions.putIfAbsent(replay.written().partition(), replay);
-        }
-        return List.copyOf(partitions.values());
     }
 
     private static <S> void write(Feature<S> feature, List<LogReplay> partitions, int tenant, PrintStream out) {

@@ -6,6 +6,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.events.LogReplay;
+import io.windlass.kernel.partition.events.ReplayedSplit;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.snapshot.SnapshotDigests;
 import io.windlass.server.cli.DataOptions;
@@ -95,7 +96,7 @@ public final class ReplayVerb extends Subcommand {
             List<LogReplay> rows = replays.stream().map(PartitionReplay::rows).toList();
             PastBalances.write(
                     partitions.get(partitions.firstKey()),
-                    rows,
+                    ReplayedSplit.ofOneGeneration(rows),
                     options.tenant,
                     terminal().out());
         }

@@ -12,7 +12,6 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.ranks.SortedSets;
@@ -78,7 +77,7 @@ public final class Engines {
     public void announce(NodeService service, List<Feature<?>> features, Outside outside) {
         webhooks = partition -> find(features, WebhooksFeature.class)
                 .flatMap(hooks -> find(features, WalletFeature.class)
-                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, Lineage.index(partition))));
+                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, partition)));
     }
 
     static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {

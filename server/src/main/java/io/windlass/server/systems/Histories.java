@@ -47,7 +47,9 @@ final class Histories {
         partitions = Optional.of(placed);
     }
 
-    /** The files cannot be divided, so they keep the number of a founding partition, and all its descendants hold them. */
+    /**
+     * The files cannot be divided, so they keep the number of a founding partition, and all its descendants hold them.
+     */
     private List<String> holders(int partition) {
         int generation = Lineage.generation(config.groups().of(GroupKind.LIVE).first());
         return partitions

@@ -13,7 +13,6 @@ import io.windlass.edge.node.signals.LiveMeters;
 import io.windlass.edge.node.signals.SignalRoutes;
 import io.windlass.features.friends.FriendsFeature;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.server.config.NodeConfig;
@@ -71,7 +70,7 @@ public final class LiveLocations {
 
     /** Whether this node has the location histories of a partition, if there are any. */
     public boolean isWhole(int partition) {
-        return trails.map(store -> store.isWhole(Lineage.root(partition))).orElse(true);
+        return trails.map(store -> store.isWhole(partition)).orElse(true);
     }
 
     /** See {@link PlacedTrails#repair}. */

@@ -12,6 +12,7 @@ import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.EventSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +44,12 @@ final class WebhookSink implements EventSink {
     private volatile boolean isIdle;
 
     /** {@code index} is that of the partition in its group. */
-    WebhookSink(NodeService service, WebhooksFeature webhooks, WalletFeature wallet, Outside outside, int index) {
+    WebhookSink(NodeService service, WebhooksFeature webhooks, WalletFeature wallet, Outside outside, int partition) {
         this.service = service;
         this.webhooks = webhooks;
         this.wallet = wallet;
         this.outside = outside;
-        this.index = index;
+        this.index = Lineage.index(partition);
     }
 
     @Override

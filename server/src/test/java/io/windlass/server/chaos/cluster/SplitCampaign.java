@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Grows one node with one partition to five nodes with four, while clients run the flows of all systems. Each split loses a
- * node at one of its stages. Afterwards every flow must show its effect once, also when it is sent again.
+ * Grows one node with one partition to five nodes with four, while clients run the flows of all systems. Each split
+ * loses a node at one of its stages. Afterwards every flow must show its effect once, also when it is sent again.
  */
 public final class SplitCampaign {
     private static final String USAGE = "usage: scripts/chaos split [--seed S]";
@@ -121,8 +121,9 @@ public final class SplitCampaign {
 
     private void add() throws IOException {
         cluster.set("WINDLASS_PEERS_REPLICAS", "3");
+        int count = nodes + 2;
         say.accept(cluster.run("add", "--nodes", "2"));
-        nodes += 2;
+        nodes = count;
         say.accept(cluster.run("rebalance"));
     }
 

@@ -51,6 +51,7 @@ class SplitReadersIT {
     @ValueSource(ints = {1, 3})
     void pagesAndStreamsGoOn(int founded) throws IOException {
         try (LocalNode node = start("groups.money.partitions=" + founded)) {
+            http = node.client();
             open();
             List<String> queries = List.of(
                     "limit=1000", "types=transfer.succeeded", "account_id=a1", "account_id=a2", "account_id=bank");
@@ -105,6 +106,7 @@ class SplitReadersIT {
         String wish = "{\"url\":\"http://127.0.0.1:" + receiver.getAddress().getPort()
                 + "/\",\"events\":[\"transfer.succeeded\"]}";
         try (LocalNode node = start()) {
+            http = node.client();
             open();
             http.put(hook, wish).expect(201);
             // More than its window, so that some wait in the log.
@@ -154,6 +156,7 @@ class SplitReadersIT {
     @Test
     void keysUsersAndTheirListsStay() throws IOException {
         try (LocalNode node = start()) {
+            http = node.client();
             String key = http.post("/v1/keys", "{\"name\":\"k\",\"grants\":[\"read\",\"write\",\"operate\"]}")
                     .expect(201)
                     .at("/key");
@@ -186,6 +189,7 @@ class SplitReadersIT {
             String servers = "kafka.servers=" + kafka.servers();
             List<String> wanted;
             try (LocalNode node = start(servers, "wallet.events.topic=facts")) {
+                http = node.client();
                 open();
                 for (int count : List.of(2, 4)) {
                     pay();
@@ -198,6 +202,7 @@ class SplitReadersIT {
                 assertExported(wanted, kafka.read("facts", wanted.size()));
             }
             try (LocalNode node = start(servers, "wallet.topic=late")) {
+                http = node.client();
                 List<ConsumerRecord<String, String>> late = kafka.read("late", ACCOUNTS + 1 + 2 * paid);
                 assertExported(
                         late.stream()
@@ -303,9 +308,7 @@ class SplitReadersIT {
     }
 
     private LocalNode start(String... settings) throws IOException {
-        LocalNode node = new LocalNode(place.resolve("data"), List.of(settings));
-        http = node.client();
-        return node;
+        return new LocalNode(place.resolve("data"), List.of(settings));
     }
 
     private void open() {

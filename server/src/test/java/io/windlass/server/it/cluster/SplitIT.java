@@ -146,7 +146,8 @@ class SplitIT {
     }
 
     private static String transfer(int number, String id) {
-        return "{\"from_account\":\"from%d\",\"to_account\":\"to%d\",\"amount\":\"1.00\",\"currency\":\"USD\",\"transaction_id\":\"%s\"}"
+        return ("{\"from_account\":\"from%d\",\"to_account\":\"to%d\",\"amount\":\"1.00\",\"currency\":\"USD\","
+                        + "\"transaction_id\":\"%s\"}")
                 .formatted(number % ACCOUNTS, number * 7 % ACCOUNTS, id);
     }
 

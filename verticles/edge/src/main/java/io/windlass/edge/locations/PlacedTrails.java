@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
 import java.io.IOException;
@@ -185,7 +186,8 @@ public final class PlacedTrails implements Trails {
     }
 
     /** Whether this node has all histories of a partition; true for one without users. */
-    public boolean isWhole(int partition) {
+    public boolean isWhole(int present) {
+        int partition = Lineage.root(present);
         PartitionTrails trails = stores.get(partition);
         return trails == null ? !places.partitions().contains(partition) : trails.isWhole();
     }

@@ -1,5 +1,6 @@
 package io.windlass.edge.locations;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -26,7 +27,7 @@ public final class TrailCopy {
 
     /** The directory of a partition's histories in a placed cluster. */
     public static String directory(int partition) {
-        return TrailStore.DIRECTORY + "/" + partition;
+        return TrailStore.DIRECTORY + "/" + Lineage.root(partition);
     }
 
     /**

@@ -44,4 +44,9 @@ public record BatchContext(
                 ? this
                 : new BatchContext(caller, path, item, Optional.of(() -> key + "~" + count.incrementAndGet()));
     }
+
+    /** The id for the next item that has none. */
+    Optional<String> nextId() {
+        return ids.map(Supplier::get);
+    }
 }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Reads the requests of one endpoint: first their shape (query, JSON, unknown members), then each
@@ -193,7 +192,7 @@ public final class RequestReader {
 
     private BatchItem item(BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
         if (hasId() && raws[idIndex] == null) {
-            raws[idIndex] = context.ids().map(Supplier::get).orElse(null);
+            raws[idIndex] = context.nextId().orElse(null);
         }
         Optional<String> trouble = in.takeTrouble();
         if (trouble.isPresent()) {

@@ -6,7 +6,6 @@ import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.Outbox;
 import io.windlass.kernel.signal.SharedMessage;
@@ -336,7 +335,7 @@ final class LiveDesk implements SignalDesk {
 
     private LiveSession.User user(int tenant, String name) {
         UserId id = new UserId(tenant, name);
-        return new LiveSession.User(tenant, name, id.key(), Slots.of(tenant, name));
+        return new LiveSession.User(tenant, name, id.key(), id.slot());
     }
 
     private void queue(LiveSession session) {

@@ -62,7 +62,7 @@ final class LiveSession {
      * @param tenant the owning tenant
      * @param name the user's id
      * @param key a hash of tenant and id
-     * @param home the index of the partition that the user belongs to
+     * @param slot decides the partition that the user belongs to
      */
     record User(int tenant, String name, Id128 key, int slot) {
         /** The index of the user's partition. */

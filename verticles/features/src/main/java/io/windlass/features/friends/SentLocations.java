@@ -86,7 +86,10 @@ final class SentLocations {
         }
     }
 
-    /** Gives everything to the {@code count} descendants of its partition, which are in {@code all} from {@code first} on. */
+    /**
+     * Gives everything to the {@code count} descendants of its partition, which are in {@code all} from {@code first}
+     * on.
+     */
     void handOver(List<SentLocations> all, int first, int count) {
         List<SentLocations> descendants = all.subList(first, first + count);
         descendants.forEach(one -> one.nowNanos = nowNanos);

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet;
 
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
@@ -29,9 +28,7 @@ import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.VersionGaps;
-import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -65,7 +62,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
@@ -75,7 +71,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletRuns, WalletBatches, WalletWaits {
+public final class WalletFeature implements WalletReplay, WalletRuns, WalletBatches, WalletWaits {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -195,29 +191,6 @@ public final class WalletFeature implements WalletRuns, WalletBatches, WalletWai
     @Override
     public List<MessageType<Event<Wallets>>> events() {
         return EVENTS;
-    }
-
-    /** Prefetches for transfers and their steps only, since they make up most of a log. */
-    @Override
-    public long touch(MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
-        if (RunTransfers.isStep(type.number())) {
-            return behind ? 0 : RunTransfers.touch(type.number(), body, committed);
-        }
-        return isTransfer(type) ? Transferred.touch(body, committed, behind) : 0;
-    }
-
-    /** Replays transfers from their bytes. */
-    @Override
-    public boolean replay(MessageType<Event<Wallets>> type, Source body, Wallets committed, Moment moment) {
-        if (!isTransfer(type)) {
-            return false;
-        }
-        Transferred.replay(body, committed, moment);
-        return true;
-    }
-
-    private static boolean isTransfer(MessageType<Event<Wallets>> type) {
-        return type.number() == WalletEvent.TRANSFERRED && type.version() == 1;
     }
 
     @Override

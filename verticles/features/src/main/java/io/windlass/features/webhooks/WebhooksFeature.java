@@ -7,7 +7,6 @@ import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Effect;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.MessageTypes;
@@ -15,7 +14,6 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -23,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Webhooks and their deliveries. */
-public final class WebhooksFeature implements Feature<Webhooks> {
+public final class WebhooksFeature implements WebhookDivision {
     private final Entropy entropy;
     private final Set<String> reserved;
 
@@ -116,24 +114,5 @@ public final class WebhooksFeature implements Feature<Webhooks> {
             out.text("event", announcement.event());
             out.object("data", announcement.data());
         });
-    }
-
-    /** All webhooks live in the lowest partition, and only it is asked for the id of a message. */
-    @Override
-    public Division<Webhooks> division() {
-        return new Division<Webhooks>()
-                .inherited(
-                        Webhook.ROWS,
-                        Webhook.Book.ROWS,
-                        Delivery.ROWS,
-                        Webhooks.Line.ROWS,
-                        Standing.ROWS,
-                        Cursor.ROWS,
-                        Tally.ROWS)
-                .copied(Webhooks.IDS)
-                .by((state, fork) -> state.all()
-                        .forEach(webhook -> state.cursors
-                                .find(webhook.id())
-                                .ifPresent(cursor -> state.cursors.put(cursor.in(fork.generation())))));
     }
 }

@@ -41,4 +41,9 @@ public interface Causes<S> {
          */
         boolean isPast(Predicate<Event<S>> cause, Predicate<Event<S>> sequel);
     }
+
+    /** For events that depend on no other log. */
+    static <S> Causes<S> none() {
+        return (event, log) -> IntStream.empty();
+    }
 }

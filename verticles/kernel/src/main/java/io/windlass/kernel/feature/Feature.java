@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * A system built on the kernel: declares everything that partitions and protocol edges need to run
@@ -40,7 +39,9 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     /** Its tables. */
     List<RowType<?>> tables();
 
-    /** How the rows of its tables divide when its group splits. A group with a table that has no rule does not split. */
+    /**
+     * How the rows of its tables divide when its group splits. A group with a table that has no rule does not split.
+     */
     default Division<S> division() {
         return new Division<>();
     }
@@ -213,7 +214,7 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
 
     /** The causes of its events in a group of these logs. Needed with {@link #errands}, and by plans that commit. */
     default Causes<S> causes(List<Causes.Log<S>> group) {
-        return (event, log) -> IntStream.empty();
+        return Causes.none();
     }
 
     /**

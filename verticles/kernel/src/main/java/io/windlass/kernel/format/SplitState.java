@@ -80,7 +80,7 @@ public final class SplitState {
         public static Report of(Answer answer) {
             return new Report(
                     AnswerNumbers.of(answer, ATTEMPT),
-                    Stage.values()[(int) AnswerNumbers.of(answer, STAGE)],
+                    List.of(Stage.values()).get((int) AnswerNumbers.of(answer, STAGE)),
                     AnswerNumbers.of(answer, DRAINED) == 1);
         }
     }

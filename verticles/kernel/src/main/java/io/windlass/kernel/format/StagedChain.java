@@ -41,8 +41,14 @@ public final class StagedChain {
     }
 
     record Piece(ByteBuffer bytes) {
+        byte[] copy() {
+            byte[] all = new byte[bytes.remaining()];
+            bytes.get(bytes.position(), all);
+            return all;
+        }
+
         void write(Sink sink) {
-            sink.longBlob(bytes.array());
+            sink.longBlob(copy());
         }
 
         static Piece read(Source source) {
@@ -128,7 +134,7 @@ public final class StagedChain {
     public byte[] copy() {
         Sink all = new Sink(1 << 16);
         for (int i = 0; i < parts.count(); i++) {
-            all.raw(parts.find(i).orElseThrow().piece.bytes.array());
+            all.raw(parts.find(i).orElseThrow().piece.copy());
         }
         return all.toBytes();
     }

@@ -2,7 +2,6 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.OutgoingRun;
@@ -20,13 +19,11 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Decides commands on the decided rows and attaches their answers to the frame being built. */
 final class Decider {
     private static final int GROUP = 32;
-    private final BooleanSupplier isPaused;
     private final FrameBuilder builder;
     private final FrameChain chain;
     private final Inbox inbox;
@@ -44,7 +41,6 @@ final class Decider {
      * @param observer receives exceptions that affect a single command
      */
     Decider(
-            BooleanSupplier isPaused,
             FrameBuilder builder,
             Inbox inbox,
             EventLookup lookup,
@@ -52,7 +48,6 @@ final class Decider {
             Limits limits,
             Runnable onRoom,
             PartitionObserver observer) {
-        this.isPaused = isPaused;
         this.builder = builder;
         this.chain = builder.chain;
         this.inbox = inbox;
@@ -108,9 +103,8 @@ final class Decider {
         boolean hasFit = true;
         while (hasFit && !chain.isWriting() && inbox.hasNext() && hasRoom() && builder.room() > 0) {
             InboxItem first = inbox.first();
-            if (isPaused.getAsBoolean() && !first.isContinuation()) {
-                inbox.remove();
-                first.refuse(Unavailable.SPLITTING);
+            if (inbox.isPausedFor(first)) {
+                inbox.refuseFirst();
             } else if (inbox.isBehindParked() || (first instanceof WaitingCommand<?> && !inbox.isNear() && !isNear())) {
                 inbox.park();
             } else if (first instanceof PackedRun<?> run) {

@@ -52,7 +52,7 @@ public final class EventFeed {
     private Batch batch(EventReader.Row row, boolean isBusiness) {
         List<EventSink.Told> all = new ArrayList<>();
         for (EventReader.Dated found : row.events()) {
-            all.addAll(told(found.event(), found.moment(lookup.ancestry()), isBusiness));
+            all.addAll(told(found.event(), found.moment(lookup.ancestry().partitionAt(found.sequence())), isBusiness));
         }
         return new Batch(all, row.next() - 1);
     }

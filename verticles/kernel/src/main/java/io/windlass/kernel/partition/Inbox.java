@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * The bounded queue of commands that await their decision. An item that waits for archived rows is parked, with the
@@ -27,6 +28,7 @@ final class Inbox {
     private final long bytesMax;
     private final MemoryPool pool;
     private final WaitQueue waits;
+    private final BooleanSupplier isPaused;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
     private final ArrayDeque<InboxItem> parked = new ArrayDeque<>();
     private final Set<Object> parkedLanes = new HashSet<>();
@@ -40,7 +42,8 @@ final class Inbox {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    Inbox(Limits limits) {
+    Inbox(Limits limits, BooleanSupplier isPaused) {
+        this.isPaused = isPaused;
         this.capacity = limits.inboxCommands();
         this.bytesMax = limits.inboxBytes();
         this.pool = limits.budget().commands();
@@ -213,5 +216,16 @@ final class Inbox {
             refuse(reason, detail);
         }
         report();
+    }
+
+    /** Whether a split lets {@code item} wait for the children. */
+    boolean isPausedFor(InboxItem item) {
+        return isPaused.getAsBoolean() && !item.isContinuation();
+    }
+
+    void refuseFirst() {
+        InboxItem item = first();
+        remove();
+        item.refuse(Unavailable.SPLITTING);
     }
 }

@@ -91,14 +91,14 @@ public final class Partition implements Consensus.Listener {
                 limits.lookups(),
                 this::notRead,
                 callbacks);
-        this.inbox = new Inbox(limits);
+        this.inbox = new Inbox(limits, hosts::isPaused);
         this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock(), observer);
         int bytes = reader.settings().eventBytesMax();
         builder = new FrameBuilder(hosts.newCodec(), () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         upkeep.archivist().whenMoved(inbox::forgetNear);
         this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
-        this.decider = new Decider(hosts::isPaused, builder, inbox, lookup, fetching, limits, tickLater, observer);
+        this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         Runnable sealRows = () -> tables.seal(hosts.format(consensus, observer));
         this.proposals = new FrameProposals(builder, decider, inFlight, consensus, world.clock(), sealRows);

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.ExtendedDocument;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -41,5 +42,10 @@ public record Reply(Answer answer, List<Position> positions, boolean replayed) {
     /** Whether this reply was replayed, and a plan has extended it to {@code last}. */
     public boolean isReplayedIn(Answer last) {
         return replayed && last instanceof Answer.Accepted accepted && accepted.document() instanceof ExtendedDocument;
+    }
+
+    /** Whether a partition has refused the request because it splits; its children take it. */
+    public boolean awaitsSplit() {
+        return Unavailable.SPLITTING.equals(answer());
     }
 }

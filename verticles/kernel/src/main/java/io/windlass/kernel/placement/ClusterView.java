@@ -227,4 +227,9 @@ public final class ClusterView {
     private static Optional<String> next(Iterator<String> nodes) {
         return nodes.hasNext() ? Optional.of(nodes.next()) : Optional.empty();
     }
+
+    /** Whether a replica is on its way to the place that it was given. */
+    public boolean hasMoves() {
+        return !moves(placement()).isEmpty();
+    }
 }

@@ -112,8 +112,10 @@ public final class PlacementAgent {
     public void split(List<Integer> parents, List<Integer> children) {
         loop.execute(() -> {
             opened.removeAll(parents);
-            parents.forEach(seats::remove);
-            parents.forEach(held::remove);
+            for (int parent : parents) {
+                seats.remove(parent);
+                held.remove(parent);
+            }
             held.addAll(children);
         });
     }

@@ -1,9 +1,11 @@
 package io.windlass.kernel.record;
 
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.query.Survey;
@@ -45,6 +47,12 @@ public final class Pages {
     @Target(ElementType.RECORD_COMPONENT)
     @Property(value = "The next_cursor of the previous page.", example = "17", max = 18, pattern = "^[0-9]{1,18}$")
     public @interface NumberCursor {}
+
+    /** The answer to a cursor whose order a split has changed. */
+    public static final Malformed SPLIT_SINCE = new Malformed(
+            FieldType.INVALID_FIELD,
+            "cursor",
+            "the partitions were split since this cursor was made: begin the list again");
 
     /** The start of the next page. */
     @Retention(RetentionPolicy.RUNTIME)

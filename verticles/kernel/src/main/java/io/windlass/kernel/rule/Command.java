@@ -97,7 +97,9 @@ public interface Command<S> {
         return false;
     }
 
-    /** Whether the command ends work that is in flight between partitions. Only those are decided while a split drains. */
+    /**
+     * Whether the command ends work that is in flight between partitions. Only those are decided while a split drains.
+     */
     default boolean isContinuation() {
         return false;
     }

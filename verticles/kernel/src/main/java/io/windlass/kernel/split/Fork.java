@@ -51,8 +51,8 @@ public record Fork(int generation, int partition, int partitions, long sequence)
     }
 
     /**
-     * Whether this child takes a row of its parent that has a route. A row that lay elsewhere than its route says goes to
-     * the heir.
+     * Whether this child takes a row of its parent that has a route. A row that lay elsewhere than its route says goes
+     * to the heir.
      */
     public boolean takes(Route route) {
         int home = route.partition(partitions).orElseThrow();

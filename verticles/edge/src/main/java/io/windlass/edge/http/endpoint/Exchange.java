@@ -13,7 +13,6 @@ import io.windlass.edge.request.Abandonable;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
@@ -67,7 +66,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 && new Conditions(request, sender).parameters().isEmpty()
                 && caller.orElseThrow().isValid()
                 && handler.singles().get().offer(caller.get(), bytes, header(), reply -> {
-                    if (Unavailable.SPLITTING.equals(reply.answer())) {
+                    if (reply.awaitsSplit()) {
                         serve(bytes);
                     } else {
                         accept(reply);

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The partitions of a node by group. Requests wait while a group splits. A missing group is created by its first write. The request
- * waits with a timeout, because creating a group needs all nodes of the cluster. Any thread.
+ * The partitions of a node by group. Requests wait while a group splits. A missing group is created by its first write.
+ * The request waits with a timeout, because creating a group needs all nodes of the cluster. Any thread.
  */
 final class HostedGroups {
     private static final long WAIT_MILLIS = 10_000;

@@ -21,7 +21,11 @@ public record UserId(
 
     /** The index of the partition that the user belongs to. */
     public int home(int partitions) {
-        return Slots.partitionIndex(Slots.of(tenant, userId), partitions);
+        return Slots.partitionIndex(slot(), partitions);
+    }
+
+    public int slot() {
+        return Slots.of(tenant, userId);
     }
 
     /** The route to the user's partition. */

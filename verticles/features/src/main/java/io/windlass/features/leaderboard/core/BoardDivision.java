@@ -16,8 +16,8 @@ import java.util.Map;
 
 /**
  * Divides the leaderboards in a split. Both children keep the numbers of all leaderboards and seasons, so handles and
- * old events keep their meaning. A child deletes the keys of its sibling, and their rows are freed as after any deletion.
- * Of a spread leaderboard it drops the members of its sibling at once.
+ * old events keep their meaning. A child deletes the keys of its sibling, and their rows are freed as after any
+ * deletion. Of a spread leaderboard it drops the members of its sibling at once.
  */
 public final class BoardDivision {
     private final Leaderboards state;

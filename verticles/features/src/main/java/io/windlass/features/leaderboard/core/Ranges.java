@@ -52,7 +52,9 @@ public final class Ranges {
      * @param partitions their count at that time
      */
     public record Division(List<Long> bounds, int lowest, int partitions) {
-        /** The partition of a score, in the generation of {@code asking}. After a split it is a child of the one before. */
+        /**
+         * The partition of a score, in the generation of {@code asking}. After a split it is a child of the one before.
+         */
         int partition(long score, boolean isAscending, int asking) {
             int better = (int) bounds.stream()
                     .filter(bound -> (bound <= score) == isAscending)

@@ -8,10 +8,8 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
@@ -85,10 +83,7 @@ public final class AccountList implements Plan<Wallets> {
         return Plan.read(Route.at(partition), new Look(tenant, prefix, Math.max(1, number), limit - found.size()))
                 .then(part -> {
                     if (cursor != 1 && (cursor ^ part.next) >>> GENERATION_SHIFT != 0) {
-                        return Plan.refuse(new Malformed(
-                                FieldType.INVALID_FIELD,
-                                "cursor",
-                                "the partitions were split since this cursor was made: begin the list again"));
+                        return Plan.refuse(Pages.SPLIT_SINCE);
                     }
                     part.striped.forEach((index, name) -> striped.put(found.size() + index, name));
                     found.addAll(part.accounts);

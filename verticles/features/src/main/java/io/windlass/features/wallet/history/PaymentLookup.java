@@ -7,7 +7,6 @@ import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -53,7 +52,7 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         }
         Walk walk = new Walk(
                 now,
-                state.heritage().ancestry(now),
+                state.heritage().ancestry(now).publishedAfter(),
                 reference.isPresent() ? 0 : state.checkpoints().since(),
                 own);
         walk.addListed(state);
@@ -72,8 +71,8 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         /** The sequence of each payment's event or claim, by its place. One beyond the limit begins the next page. */
         private final SortedMap<Long, Long> found = new TreeMap<>();
 
-        Walk(Moment now, Ancestry log, long unindexed, Consumer<Part> own) {
-            this.after = Math.max(place.after(now), log.publishedAfter());
+        Walk(Moment now, long inherited, long unindexed, Consumer<Part> own) {
+            this.after = Math.max(place.after(now), inherited);
             this.end = place.end(now);
             this.unindexed = Math.min(end, unindexed);
             this.own = own;

@@ -102,7 +102,7 @@ public final class Heritage {
                 }
             }
         }
-        state.stripes().spread(fork);
+        state.stripes().spread(fork.first(), fork.partitions());
     }
 
     /** The slot of an account's id. */

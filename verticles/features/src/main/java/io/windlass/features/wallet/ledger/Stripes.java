@@ -7,7 +7,6 @@ import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Records;
@@ -16,7 +15,6 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
-import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -81,9 +79,7 @@ public final class Stripes {
 
     /** Whether an account is a stripe, and its home stripe is in another partition. */
     public boolean isAway(Id128 name, Moment now) {
-        return find(name)
-                .filter(stripe -> !Lineage.descends(stripe.home(), now.partition()))
-                .isPresent();
+        return find(name).filter(stripe -> stripe.isAway(now.partition())).isPresent();
     }
 
     /**
@@ -184,10 +180,10 @@ public final class Stripes {
     }
 
     /** Tells every stripe the partitions after a split. */
-    void spread(Fork fork) {
+    void spread(int first, int partitions) {
         for (int row = 0; row < stripes.count(); row++) {
             Stripe old = stripes.at(row);
-            stripes.put(new Stripe(old.name(), old.homeHandle(), fork.first(), fork.partitions(), old.revision()));
+            stripes.put(new Stripe(old.name(), old.homeHandle(), first, partitions, old.revision()));
         }
     }
 }

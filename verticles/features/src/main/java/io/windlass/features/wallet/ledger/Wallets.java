@@ -31,7 +31,7 @@ import java.util.Optional;
  * ledger keep their tables in {@linkplain #part parts}.
  */
 public abstract class Wallets extends CurrencyTables implements ChannelState {
-    private static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
+    static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
     private static final RowType<DecidedId> IDS = DecidedId.rows("transaction-ids");
 
     /** Checkpoints, archived reversals and the index of payments. */
@@ -41,7 +41,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
             List.of(AccountRow.ROWS, AccountDetail.ROWS, NAMES, IDS, Currency.ROWS, Registry.ROWS);
 
     /** The handle of no account: accounts are counted from 1. */
-    private static final long NOBODY = 0;
+    static final long NOBODY = 0;
 
     private static final String NO_ROW = "an event names an account that has no row";
 
@@ -142,17 +142,6 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     public static Id128 name(int tenant, String accountId) {
         return Hashes.ofTenantText(tenant, accountId);
-    }
-
-    /** The reason why an account takes no money of a currency, for another feature of its partition. */
-    public static Optional<WalletRejection> refusalToTake(TableSource source, Id128 name, int currency) {
-        AccountView view = AccountView.unset();
-        return source.foreignRows(NAMES)
-                .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, NOBODY))
-                .flatMap(handle ->
-                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()) && !view.hasLeft()
-                                ? Transfer.refusalToTake(view, 0, currency)
-                                : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
     }
 
     public Optional<WalletAccount> find(Id128 name) {

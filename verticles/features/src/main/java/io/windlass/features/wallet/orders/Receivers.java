@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.orders;
 
+import io.windlass.features.wallet.ledger.Arrival;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.table.TableSource;
@@ -9,7 +10,7 @@ import java.util.Optional;
 public record Receivers(TableSource source) {
     /** The reason why an account takes no money of a currency now. */
     public Optional<Rejection> refusal(int tenant, String accountId, int currency) {
-        return Wallets.refusalToTake(source, Wallets.name(tenant, accountId), currency)
+        return Arrival.refusal(source, Wallets.name(tenant, accountId), currency)
                 .map(Rejection.class::cast);
     }
 }

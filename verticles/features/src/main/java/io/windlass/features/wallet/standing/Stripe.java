@@ -3,6 +3,7 @@ package io.windlass.features.wallet.standing;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.table.RowType;
 import java.util.List;
@@ -46,5 +47,10 @@ public record Stripe(Id128 name, long homeHandle, int first, int partitions, lon
     /** The route to the partition with a number. */
     public Route routeTo(int tenant, int partition) {
         return Route.of(tenant, Slots.idIn(tenant, partition - first, partitions));
+    }
+
+    /** Whether the account's home is neither {@code partition} nor a descendant of it. */
+    public boolean isAway(int partition) {
+        return !Lineage.descends(home(), partition);
     }
 }

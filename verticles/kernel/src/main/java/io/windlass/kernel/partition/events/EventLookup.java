@@ -190,7 +190,7 @@ public final class EventLookup {
         }
         read(
                 index -> events.read(index, sequence),
-                found -> receiver.found(found.event(), found.moment(ancestry)),
+                found -> receiver.found(found.event(), found.moment(ancestry.partitionAt(found.sequence()))),
                 away -> otherwise.accept(expired(sequence).or(() -> away)),
                 problem -> fail(problem, sequence));
     }

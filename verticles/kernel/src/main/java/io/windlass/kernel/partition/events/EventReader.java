@@ -1,7 +1,6 @@
 package io.windlass.kernel.partition.events;
 
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogFrameHeader;
@@ -72,8 +71,8 @@ public final class EventReader {
      * @param timeNanos the time of its frame
      */
     public record Dated(EventCodec.Found<?> event, long sequence, long timeNanos) {
-        public Moment moment(Ancestry ancestry) {
-            return new Moment(ancestry.partitionAt(sequence), sequence, timeNanos);
+        public Moment moment(int partition) {
+            return new Moment(partition, sequence, timeNanos);
         }
     }
 

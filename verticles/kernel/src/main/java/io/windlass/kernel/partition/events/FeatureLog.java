@@ -17,7 +17,7 @@ record FeatureLog<S>(
         implements LoggedEvents<S> {
 
     private Optional<Logged<S>> typed(EventReader.Dated found) {
-        return hosted.logged(found.event(), found.moment(ancestry));
+        return hosted.logged(found.event(), found.moment(ancestry.partitionAt(found.sequence())));
     }
 
     @Override
@@ -82,7 +82,7 @@ record FeatureLog<S>(
         try {
             EventReader.Row row = events.readOn(index, sequence, max, isSkipped);
             for (EventReader.Dated found : row.events()) {
-                Moment moment = found.moment(ancestry);
+                Moment moment = found.moment(ancestry.partitionAt(found.sequence()));
                 reader.accept(new Facts<>(moment, state -> found.event().businessEvents(moment)));
             }
             return row.next();

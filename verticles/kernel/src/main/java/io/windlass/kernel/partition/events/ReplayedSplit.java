@@ -5,6 +5,10 @@ import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Moment;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The split that the rows of a {@link LogReplay} are in, after the event {@code newest}. */
 public record ReplayedSplit(FeatureStates hosts, Moment newest) {
@@ -26,5 +30,24 @@ public record ReplayedSplit(FeatureStates hosts, Moment newest) {
 
     private Formats formats() {
         return hosts.of(FormatFeature.ONLY).committed();
+    }
+
+    /** Siblings have the same rows before their split, and begin one after the other. */
+    public static List<LogReplay> ofOneGeneration(List<LogReplay> replays) throws IOException {
+        int generation = replays.stream()
+                .mapToInt(one -> one.ancestry().ends().size())
+                .max()
+                .orElseThrow();
+        Map<Integer, LogReplay> partitions = new TreeMap<>();
+        for (LogReplay replay : replays) {
+            while (replay.ancestry().ends().size() < generation) {
+                if (!replay.split().divide()) {
+                    throw new IOException(
+                            "the partitions were splitting at that time: name one a second earlier or later");
+                }
+            }
+            partitions.putIfAbsent(replay.written().partition(), replay);
+        }
+        return List.copyOf(partitions.values());
     }
 }

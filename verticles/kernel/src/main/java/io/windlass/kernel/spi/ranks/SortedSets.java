@@ -10,6 +10,7 @@ import java.util.function.Consumer;
  */
 public interface SortedSets {
     /** The instance to use when no engine is configured. */
+    @SuppressWarnings("ClassInitializationDeadlock") // Only this line initializes the subclass.
     SortedSets NONE = new NoSortedSets();
 
     /** A member and its score. */

@@ -1,0 +1,23 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.TableSource;
+import java.util.Optional;
+
+/** Reads accounts for another feature of their partition. */
+public final class Arrival {
+    private Arrival() {}
+
+    /** The reason why an account takes no money of a currency. */
+    public static Optional<WalletRejection> refusal(TableSource source, Id128 name, int currency) {
+        AccountView view = AccountView.unset();
+        return source.foreignRows(Wallets.NAMES)
+                .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, Wallets.NOBODY))
+                .flatMap(handle ->
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()) && !view.hasLeft()
+                                ? Transfer.refusalToTake(view, 0, currency)
+                                : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
+    }
+}
