@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -103,7 +104,7 @@ class LiveSplitIT {
             open(node);
             node.post(BOARDS, "{\"id\":\"outside\",\"backend\":\"redis\",\"tie\":\"shared\"}")
                     .expect(201);
-            Map<String, StringBuffer> heard = new TreeMap<>();
+            Map<String, List<String>> heard = new TreeMap<>();
             IDS.forEach(id -> heard.put(id, watch(node, id)));
             for (int round = 1; round <= 3; round++) {
                 String event = "e" + round;
@@ -113,7 +114,8 @@ class LiveSplitIT {
                 }
                 IDS.forEach(id -> play(node, id, event));
                 play(node, "outside", event);
-                heard.values().forEach(text -> Await.until(() -> text.indexOf("\"score\":" + best + ",") >= 0));
+                heard.values()
+                        .forEach(text -> Await.until(() -> String.join("", text).contains("\"score\":" + best + ",")));
                 Await.until(() ->
                         node.get(BOARDS + "/outside").at("/entries/0/score").equals(best));
                 awaitMirror(redis, round);
@@ -214,8 +216,8 @@ class LiveSplitIT {
         }
     }
 
-    private static StringBuffer watch(Client node, String id) {
-        StringBuffer heard = new StringBuffer();
+    private static List<String> watch(Client node, String id) {
+        List<String> heard = new CopyOnWriteArrayList<>();
         URI address = URI.create(
                 node.base().resolve(BOARDS + "/" + id + "/live").toString().replaceFirst("http", "ws"));
         node.http()
@@ -223,7 +225,7 @@ class LiveSplitIT {
                 .buildAsync(address, new WebSocket.Listener() {
                     @Override
                     public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean isLast) {
-                        heard.append(data);
+                        heard.add(data.toString());
                         from.request(1);
                         return null;
                     }

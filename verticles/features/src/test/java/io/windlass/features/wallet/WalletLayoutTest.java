@@ -31,6 +31,7 @@ import io.windlass.features.wallet.ledger.Touched;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferRefused;
 import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.CreditDecided;
@@ -173,6 +174,7 @@ class WalletLayoutTest {
                 "TryDeferred",
                 new DeferredTry.TryDeferred(new DeferredTry(
                         DeferredTry.Id.of(tried.arrival()), Optional.of(tried), Optional.empty(), UUID.value(), 5, 6)));
+        samples.put("VersionsSkipped", new VersionGaps.VersionsSkipped(new VersionGaps.SkipVersions(0x11), 0x12));
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(archival());
