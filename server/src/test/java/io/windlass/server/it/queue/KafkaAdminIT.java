@@ -28,6 +28,7 @@ import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,10 +40,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KafkaAdminIT {
     private static RunningServer node;
     private static Admin admin;
+    private static int port;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        int port = Launch.freePort();
+        port = Launch.freePort();
         node = Launch.on(directory)
                 .with("queue.port=" + port)
                 .with("groups.queue.partitions=3")
@@ -148,6 +150,29 @@ class KafkaAdminIT {
         admin.deleteTopics(ids).all().get();
         node.client().put("/v1/topics/named", "{}").expect(201);
         assertRefused("UnknownTopicId", admin.deleteTopics(ids).all());
+    }
+
+    @Test
+    void theIdOfADeletedTopicFetchesNothingOfItsSuccessor() throws Exception {
+        var id = admin.createTopics(List.of(new NewTopic("reborn", 1, (short) 1)))
+                .topicId("reborn")
+                .get();
+        try (WireProgram wire = new WireProgram(port, "reborn", id)) {
+            node.client()
+                    .post("/v1/topics/reborn/messages", "{\"messages\":[{}]}")
+                    .expect(200);
+            assertEquals(1, wire.fetch(13, 0, 1_000, false).highWatermark());
+            admin.deleteTopics(List.of("reborn")).all().get();
+            node.client().put("/v1/topics/reborn", "{}").expect(201);
+            node.client()
+                    .post("/v1/topics/reborn/messages", "{\"messages\":[{}]}")
+                    .expect(200);
+
+            var found = wire.fetch(13, 0, 1_000, false);
+
+            assertEquals(Errors.UNKNOWN_TOPIC_ID.code(), found.errorCode());
+            assertEquals(0, found.records().sizeInBytes());
+        }
     }
 
     @Test

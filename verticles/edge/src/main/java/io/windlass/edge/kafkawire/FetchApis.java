@@ -6,7 +6,8 @@ import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -31,15 +32,27 @@ record FetchApis<S>(Desk<S> desk) {
         if (call.version() < BY_ID) {
             return fetch(call, asked);
         }
-        return call.session()
-                .topicNames()
-                .of(
+        TopicNames names = call.session().topicNames();
+        return names.learn(
                         asked.topics().stream().map(topic -> topic.topicId()).toList(),
-                        names -> desk.visibleTopics(call, names))
-                .compose(names -> {
-                    asked.topics().forEach(topic -> topic.setTopic(names.getOrDefault(topic.topicId(), "")));
+                        wanted -> desk.visibleTopics(call, wanted))
+                .compose(known -> {
+                    asked.topics().forEach(topic -> topic.setTopic(names.of(topic.topicId())));
                     return fetch(call, asked);
                 });
+    }
+
+    /** Takes the name from the topics that turn out to be deleted. */
+    private Future<?> confirm(WireCall call, FetchRequestData asked, List<Broker.Found> found) {
+        if (call.version() < BY_ID) {
+            return Future.succeededFuture();
+        }
+        TopicNames names = call.session().topicNames();
+        List<Uuid> ids = asked.topics().stream()
+                .flatMap(topic -> topic.partitions().stream().map(part -> topic.topicId()))
+                .toList();
+        return names.confirm(ids, found, wanted -> desk.visibleTopics(call, wanted))
+                .onSuccess(known -> asked.topics().forEach(topic -> topic.setTopic(names.of(topic.topicId()))));
     }
 
     private Future<ApiMessage> fetch(WireCall call, FetchRequestData asked) {
@@ -65,44 +78,51 @@ record FetchApis<S>(Desk<S> desk) {
         var lease = call.session().leases().begin();
         return desk.<Broker.Found>read(
                         found -> desk.broker().fetch(call.tenant(), wanted, limits, lease, found), WireErrors::of)
+                .compose(found -> confirm(call, asked, found).map(found))
                 .map(found -> {
                     if (found.stream().anyMatch(Broker.Found::hasMore)) {
                         wait.sawBacklog(System.nanoTime());
                     }
                     Iterator<Broker.Found> next = found.iterator();
-                    return response(asked, () -> fetched(call, next.next(), limits.isCommitted()));
+                    return response(asked, topic -> {
+                        Broker.Found part = next.next();
+                        return call.version() >= BY_ID && topic.isEmpty()
+                                ? failed(Errors.UNKNOWN_TOPIC_ID)
+                                : fetched(part, limits.isCommitted());
+                    });
                 });
     }
 
     /** The refusal of a whole fetch. librdkafka cannot parse null records, and repeats such a fetch without a pause. */
     static FetchResponseData refused(FetchRequestData asked, Errors error) {
-        return response(
-                        asked,
-                        () -> new FetchResponseData.PartitionData()
-                                .setErrorCode(error.code())
-                                .setHighWatermark(-1)
-                                .setRecords(new PiecedResponse.Batches(List.of())))
-                .setErrorCode(error.code());
+        return response(asked, topic -> failed(error)).setErrorCode(error.code());
     }
 
-    private static FetchResponseData response(FetchRequestData asked, Supplier<FetchResponseData.PartitionData> next) {
+    private static FetchResponseData.PartitionData failed(Errors error) {
+        return new FetchResponseData.PartitionData()
+                .setErrorCode(error.code())
+                .setHighWatermark(-1)
+                .setRecords(new PiecedResponse.Batches(List.of()));
+    }
+
+    private static FetchResponseData response(
+            FetchRequestData asked, Function<String, FetchResponseData.PartitionData> next) {
         var data = new FetchResponseData();
         for (var topic : asked.topics()) {
             var result = new FetchResponseData.FetchableTopicResponse()
                     .setTopic(topic.topic())
                     .setTopicId(topic.topicId());
             topic.partitions()
-                    .forEach(part -> result.partitions().add(next.get().setPartitionIndex(part.partition())));
+                    .forEach(part ->
+                            result.partitions().add(next.apply(topic.topic()).setPartitionIndex(part.partition())));
             data.responses().add(result);
         }
         return data;
     }
 
-    private static FetchResponseData.PartitionData fetched(WireCall call, Broker.Found found, boolean isCommitted) {
-        boolean isUnknownId =
-                call.version() >= BY_ID && found.wanted().lane().topic().isEmpty();
+    private static FetchResponseData.PartitionData fetched(Broker.Found found, boolean isCommitted) {
         return new FetchResponseData.PartitionData()
-                .setErrorCode((isUnknownId ? Errors.UNKNOWN_TOPIC_ID : WireErrors.of(found.trouble())).code())
+                .setErrorCode(WireErrors.of(found.trouble()).code())
                 .setHighWatermark(found.end())
                 .setLastStableOffset(found.stableEnd())
                 .setLogStartOffset(found.start())

@@ -272,6 +272,7 @@ final class FetchBatches {
                 choice.index.map(LaneIndex::stableEnd).orElse(-1L),
                 batches,
                 choice.hasMore,
-                aborted);
+                aborted,
+                lane.map(one -> one.id().topic()).orElse(0));
     }
 }

@@ -78,6 +78,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      * @param batches the bytes of record batches with their offsets, in pieces that must not be
      *     modified. Direct ones are slices of mapped files, under the lease of the fetch
      * @param hasMore whether further batches did not fit into the answer
+     * @param topicNumber differs between topics that have had this name in the partition's log; 0 if none was found
      */
     record Found(
             Wanted wanted,
@@ -87,7 +88,8 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
             long stableEnd,
             List<ByteBuffer> batches,
             boolean hasMore,
-            @Since(4) List<Aborted> aborted) {}
+            @Since(4) List<Aborted> aborted,
+            @Since(4) int topicNumber) {}
 
     /** An aborted transaction, with the offset of its first batch in the answer to a fetch. */
     record Aborted(long producer, long offset) {}
