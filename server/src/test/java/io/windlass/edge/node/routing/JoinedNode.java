@@ -281,4 +281,10 @@ final class JoinedNode implements AutoCloseable {
             return Optional.empty();
         }
     }
+
+    /** Serves twice as many partitions of {@code live}, as after a split. */
+    void doubleLive() {
+        service.host(
+                "live", Stream.concat(partitions.stream(), partitions.stream()).toList());
+    }
 }

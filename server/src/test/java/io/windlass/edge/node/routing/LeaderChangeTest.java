@@ -9,6 +9,7 @@ import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.resp.RunBatch;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -114,18 +115,11 @@ class LeaderChangeTest {
             assertEquals(PeerCalls.TIMEOUT.toMillis(), cluster.peers.longestMillis.get());
             cluster.node("a").raiseFormat(1);
             cluster.node("b").hostLive();
-            LeaderboardFeature feature = JoinedNode.FEATURES.stream()
-                    .filter(LeaderboardFeature.class::isInstance)
-                    .map(LeaderboardFeature.class::cast)
-                    .findFirst()
-                    .orElseThrow();
-            RespBatch batch =
-                    new RespBatch(0, List.of(), List.of(), List.of(new RespBatch.Line("RENAME", List.of("a", "b"))));
-            Verb.Intent<Leaderboards> intent = new Verb.Intent<>(Route.of(0, "a"), new RunBatch(batch));
+            LeaderboardFeature feature = leaderboards();
             CompletableFuture<Reply> reply = new CompletableFuture<>();
 
             cluster.node("b")
-                    .run(() -> cluster.node("b").service.run(feature, count -> Plan.submit(intent), reply::complete));
+                    .run(() -> cluster.node("b").service.run(feature, count -> Plan.submit(rename()), reply::complete));
 
             assertTrue(reply.join().isAccepted(), reply.join()::toString);
             assertEquals(60_000, cluster.peers.longestMillis.get());
@@ -313,5 +307,42 @@ class LeaderChangeTest {
     private static String balance(JoinedCluster cluster, String node) {
         String path = "/v1/accounts/alice/balance?consistency=strong";
         return cluster.node(node).client().get(path).expect(200).at("/posted");
+    }
+
+    @Test
+    void aPlanThatASplitHasOvertakenSubmitsNothing() throws Exception {
+        try (JoinedCluster cluster = funded()) {
+            JoinedNode node = cluster.node("a");
+            node.raiseFormat(1);
+            node.hostLive();
+            LeaderboardFeature feature = leaderboards();
+            CompletableFuture<Runnable> resume = new CompletableFuture<>();
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            Plan<Leaderboards> plan =
+                    count -> Plan.call(next -> resume.complete(() -> next.accept(Plan.submit(rename()))));
+            node.run(() -> node.service.run(feature, plan, reply::complete));
+            resume.join();
+            int before = node.service.tails(feature).size();
+
+            node.doubleLive();
+            Await.until(() -> node.service.tails(feature).size() > before);
+            resume.join().run();
+
+            assertEquals(Unavailable.SPLITTING, reply.join().answer());
+        }
+    }
+
+    private static LeaderboardFeature leaderboards() {
+        return JoinedNode.FEATURES.stream()
+                .filter(LeaderboardFeature.class::isInstance)
+                .map(LeaderboardFeature.class::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Verb.Intent<Leaderboards> rename() {
+        RespBatch batch =
+                new RespBatch(0, List.of(), List.of(), List.of(new RespBatch.Line("RENAME", List.of("a", "b"))));
+        return new Verb.Intent<>(Route.of(0, "a"), new RunBatch(batch));
     }
 }

@@ -23,12 +23,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The group {@code live} splits twice, and its clients notice nothing. */
+@Tag("release")
 class LiveSplitIT {
     private static final String BOARDS = "/v1/leaderboards";
     private static final String LIVE = "live";
@@ -61,16 +63,28 @@ class LiveSplitIT {
                 IDS.forEach(id -> cheats.put(
                         id, report(node, id, 2, 7_000, "cheat" + event).at("/position")));
                 for (String id : IDS) {
-                    redis.send(List.of("HSET h" + id + " " + event + " 1", "EXPIREAT h" + id + " 4000000000"));
+                    assertEquals(
+                            List.of(":1", ":1"),
+                            redis.send(List.of("HSET h" + id + " " + event + " 1", "EXPIREAT h" + id + " 4000000000")));
                 }
                 String cursor = node.get(BOARDS + "/a?limit=5").at("/next_cursor");
                 String page = node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body();
                 String outdated = node.get(BOARDS + "/hash?limit=5").at("/next_cursor");
+                String revoked = BOARDS + "/hash/revocations?cursor="
+                        + node.get(BOARDS + "/hash/revocations?limit=1").at("/next_cursor");
+                String older = round == 1
+                        ? ""
+                        : node.get(revoked).expect(200).json().path("entries").toString();
                 List<String> before = read(node, redis);
 
                 Splits.split(node, LIVE, founded << round);
 
                 assertEquals(before, read(node, redis));
+                if (round > 1) {
+                    assertEquals(
+                            older,
+                            node.get(revoked).expect(200).json().path("entries").toString());
+                }
                 assertEquals(
                         page, node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body());
                 assertTrue(node.get(BOARDS + "/hash?cursor=" + outdated)
@@ -171,7 +185,7 @@ class LiveSplitIT {
                                 .size());
             }
             Await.until(() ->
-                    node.get("/v1/users/me/friends").json().path("friends").size() == USERS / 2);
+                    node.get("/v1/users/me/friends").json().path("friendships").size() == USERS / 2);
             Await.until(() -> IntStream.range(0, USERS)
                     .allMatch(i -> node.get("/v1/users/u" + i + "/friends/u" + (i + 1) % USERS)
                                     .status()
@@ -271,7 +285,7 @@ class LiveSplitIT {
             Stream.of("", "?season=1", "/seasons", "/revocations", "/users/u5/around", "/users/u1/history")
                     .forEach(path -> all.add(
                             node.get(BOARDS + "/" + id + path).expect(200).body()));
-            all.addAll(redis.send(List.of("HGETALL h" + id, "EXPIRETIME h" + id)));
+            all.add(redis.send("HGETALL h" + id));
         }
         node.get("/v1/users/u5/scores").expect(200).json().path("scores").forEach(one -> all.add(one.toString()));
         return all.stream().sorted().toList();

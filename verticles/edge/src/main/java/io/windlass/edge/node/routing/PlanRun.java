@@ -92,6 +92,11 @@ final class PlanRun<S> {
     }
 
     private void submit(Verb.Intent<S> intent, Plan.Pending<S, Answer> step) {
+        if (submissions.groups().of(feature).size() != partitions.size()) {
+            // The plan has grouped its work for the parents, and a route would lead to one child.
+            resume(step, Unavailable.SPLITTING);
+            return;
+        }
         hasSubmitted = true;
         if (intent.route().target() == Route.Target.INDEX) {
             submissions

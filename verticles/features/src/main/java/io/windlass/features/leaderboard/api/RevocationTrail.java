@@ -63,9 +63,13 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
             return Plan.readEach(indexes, index -> new Follow(name, end + 1))
                     .map(parts -> atOffset(newestFirst(parts), cursor.offset(), end));
         }
-        List<Long> starts = cursor.isOffset() ? Collections.nCopies(count, NEWEST) : cursor.numbers();
-        return starts.size() == count
-                ? Plan.readEach(indexes, index -> new ReadChain(name, starts.get(index - first), limit + 1L))
+        // After a split, both children go on where their parent was.
+        List<Long> starts = cursor.isOffset() ? List.of(NEWEST) : cursor.numbers();
+        int children = count / starts.size();
+        return children * starts.size() == count
+                ? Plan.readEach(
+                                indexes,
+                                index -> new ReadChain(name, starts.get((index - first) / children), limit + 1L))
                         .map(chains -> page(chains, limit))
                 : Plan.refuse(NumberKey.FOREIGN);
     }
