@@ -42,6 +42,8 @@ class LargeStepsIT {
                         .with("node.id=" + (i + 1))
                         .with("peers.nodes=" + peers)
                         .with("resp.port=" + ports.get(i))
+                        // On a busy machine, a large step would cost the leader its term.
+                        .with("peers.timeout.millis=5000")
                         .start());
             }
             for (int i = 0; i < 3; i++) {

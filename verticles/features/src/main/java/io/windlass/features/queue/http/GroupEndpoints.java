@@ -221,7 +221,7 @@ public final class GroupEndpoints {
     }
 
     private static SpreadTopics spread(Request request) {
-        return SpreadTopics.of(request::shared);
+        return SpreadTopics.of(request);
     }
 
     private static RecordEndpoint post(int number, String action, String summary) {
