@@ -103,7 +103,7 @@ public final class LetterEndpoints {
                 .reads(
                         ReadLetters.Wanted.class,
                         ReadLetters.Page.class,
-                        (wanted, request) -> new ReadLetters(wanted, unpacker, SpreadTopics.of(request::shared)));
+                        (wanted, request) -> new ReadLetters(wanted, unpacker, SpreadTopics.of(request)));
     }
 
     private static Endpoint<Topics> redrive() {

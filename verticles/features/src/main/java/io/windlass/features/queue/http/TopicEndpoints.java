@@ -55,13 +55,13 @@ public final class TopicEndpoints {
                         .reads(
                                 ShowPartitions.class,
                                 ShowPartitions.Told.class,
-                                (show, request) -> logs -> show.read(logs, SpreadTopics.of(request::shared))),
+                                (show, request) -> logs -> show.read(logs, SpreadTopics.of(request))),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 830, TOPIC + "/messages", OPERATE, "Deletes messages, and keeps the topic"),
                         PurgeRequest.class,
                         RecordEndpoint.result(PurgeRequest.Purged.class),
-                        (purge, request) -> purge.plan(SpreadTopics.of(request::shared))),
+                        (purge, request) -> purge.plan(SpreadTopics.of(request))),
                 send(),
                 read(unpacker),
                 live(unpacker));
@@ -120,7 +120,7 @@ public final class TopicEndpoints {
                         form -> new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
                             ReadRequest wanted = form.read(request);
                             return Read.good(new Verb.Inquiry<>(
-                                    SpreadTopics.of(request::shared).route(wanted.topic(), wanted.partition()),
+                                    SpreadTopics.of(request).route(wanted.topic(), wanted.partition()),
                                     new ReadPartition(wanted, unpacker)));
                         }));
     }
