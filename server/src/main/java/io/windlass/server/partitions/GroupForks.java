@@ -63,7 +63,7 @@ final class GroupForks {
                 partitions,
                 new SplitRoom(maker.config(), files.disk().budget()),
                 peers);
-        this.driver = new SplitDriver(context, maker.service(), steps);
+        this.driver = new SplitDriver(new RunningNode(context, maker.service(), steps));
     }
 
     /** Deploys a group for the first time, once {@code founding} has stored it. */
@@ -100,7 +100,7 @@ final class GroupForks {
     /** This node serves the partitions of a group. */
     void served(PartitionGroup group, PartitionVerticle lowest) {
         steps.finished(group.name());
-        driver.watch(group, lowest);
+        lowest.schedule(wakeups -> driver.watch(group, wakeups));
     }
 
     /** A child exists only after its split is decided, so any node's word is enough. */

@@ -1,8 +1,6 @@
 package io.windlass.server.partitions;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.format.Formats;
@@ -15,11 +13,10 @@ import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.rule.Command;
 import io.windlass.server.config.PartitionGroup;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Marks the stages of a split in the partitions of a group, and waits until they have drained. */
-record SplitCommands(Context context, NodeService service) {
+record SplitCommands(SplitNode node) {
     /** Requests wait at most so long for messages in flight, in each attempt. */
     static final long DRAIN_MILLIS = 3_000;
 
@@ -27,32 +24,33 @@ record SplitCommands(Context context, NodeService service) {
 
     /** Pauses all partitions, and completes when nothing is in flight between them. */
     Future<Void> pause(PartitionGroup group, MarkSplit pause) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS);
-        return Future.all(group.numbers().stream()
-                        .map(number -> submit(number, pause))
-                        .toList())
-                .compose(done -> drain(group, pause.attempt(), List.of(), end))
-                .timeout(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> end = node.timer(DRAIN_MILLIS);
+        return SplitNode.until(
+                end,
+                Future.all(group.numbers().stream()
+                                .map(number -> submit(number, pause))
+                                .toList())
+                        .compose(done -> drain(group, pause.attempt(), List.of(), end)));
     }
 
     /** Partitions answer at different times. Nothing is in flight if all are drained twice, at the same positions. */
-    private Future<Void> drain(PartitionGroup group, long attempt, List<Position> before, long endNanos) {
+    private Future<Void> drain(PartitionGroup group, long attempt, List<Position> before, Future<?> end) {
         List<Future<Reply>> replies = group.numbers().stream()
                 .map(number -> accepted(number, new InspectSplit()))
                 .toList();
         Report drained = new Report(attempt, Stage.PAUSED, true);
         return Future.all(replies).compose(all -> {
-            if (System.nanoTime() - endNanos > 0) {
+            if (end.isComplete()) {
                 return Future.failedFuture(new TimeoutException());
             }
             if (!replies.stream()
                     .allMatch(reply -> Report.of(reply.result().answer()).equals(drained))) {
-                return context.owner().timer(LOOK_MILLIS).compose(due -> drain(group, attempt, List.of(), endNanos));
+                return node.timer(LOOK_MILLIS).compose(due -> drain(group, attempt, List.of(), end));
             }
             List<Position> now = replies.stream()
                     .map(reply -> reply.result().positions().get(0))
                     .toList();
-            return now.equals(before) ? Future.succeededFuture() : drain(group, attempt, now, endNanos);
+            return now.equals(before) ? Future.succeededFuture() : drain(group, attempt, now, end);
         });
     }
 
@@ -61,8 +59,7 @@ record SplitCommands(Context context, NodeService service) {
     }
 
     private Future<Reply> accepted(int partition, Command<Formats> command) {
-        return service.splits()
-                .submit(partition, command)
+        return node.submit(partition, command)
                 .compose(reply -> reply.isAccepted()
                         ? Future.succeededFuture(reply)
                         : Future.failedFuture("partition " + partition + ": "

@@ -1,21 +1,18 @@
 package io.windlass.server.partitions;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.format.SplitState.MarkSplit;
 import io.windlass.kernel.format.SplitState.Report;
 import io.windlass.kernel.format.SplitState.Stage;
+import io.windlass.kernel.job.Wakeups;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.partitions.SplitNotice.Step;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -25,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Takes the splits of the groups whose lowest partition this node leads through the stages of {@link SplitState}. Every
  * step can be repeated, so the next leader goes on from the logged stage. Used on the loop of the node's partitions.
  */
-final class SplitDriver {
+public final class SplitDriver {
     private static final Logger LOG = LoggerFactory.getLogger(SplitDriver.class);
 
     private static final long PERIOD_NANOS = 50_000_000;
@@ -33,30 +30,28 @@ final class SplitDriver {
     private static final int ATTEMPTS_MAX = 5;
 
     /** No attempt has this number, so the command only reads the stage. */
-    static final MarkSplit READ_STAGE = new MarkSplit(0, Stage.OPEN, 0);
+    public static final MarkSplit READ_STAGE = new MarkSplit(0, Stage.OPEN, 0);
 
-    private final Context context;
+    private final SplitNode node;
     private final SplitCommands commands;
-    private final SplitSteps nodes;
     private final Set<PartitionGroup> driven = new HashSet<>();
     private final Map<PartitionGroup, Failure> failures = new HashMap<>();
 
     private record Failure(int attempts, String reason) {}
 
-    SplitDriver(Context context, NodeService service, SplitSteps nodes) {
-        this.context = context;
-        this.commands = new SplitCommands(context, service);
-        this.nodes = nodes;
+    public SplitDriver(SplitNode node) {
+        this.node = node;
+        this.commands = new SplitCommands(node);
     }
 
-    /** Follows the stage of a group whenever this node leads {@code lowest}. */
-    void watch(PartitionGroup group, PartitionVerticle lowest) {
-        lowest.schedule(wakeups -> wakeups.add(FormatFeature.ONLY, PERIOD_NANOS, (partition, deadlines) -> {
+    /** Follows the stage of a group whenever this node leads its lowest partition, on whose loop this is called. */
+    public void watch(PartitionGroup group, Wakeups lowest) {
+        lowest.add(FormatFeature.ONLY, PERIOD_NANOS, (partition, deadlines) -> {
             if (partition.committed(FormatFeature.ONLY).split().stage() != Stage.OPEN) {
                 deadlines.get().again();
-                context.runOnContext(nothing -> drive(group));
+                node.execute(() -> drive(group));
             }
-        }));
+        });
     }
 
     private void drive(PartitionGroup group) {
@@ -108,8 +103,8 @@ final class SplitDriver {
                 .skip(1)
                 .map(number -> commands.submit(number, open))
                 .toList());
-        return others.timeout(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                .transform(any -> nodes.tell(new SplitNotice(
+        return SplitNode.until(node.timer(RETRY_MILLIS), others)
+                .transform(any -> node.tell(new SplitNotice(
                         group.name(), group.generation(), isLast ? Step.FAILED : Step.WAITING, failure.reason)))
                 .compose(done -> others)
                 .compose(done -> {
@@ -117,16 +112,14 @@ final class SplitDriver {
                         failures.remove(group);
                         return commands.submit(group.first(), open);
                     }
-                    return context.owner()
-                            .timer(RETRY_MILLIS)
+                    return node.timer(RETRY_MILLIS)
                             .compose(due -> commands.submit(
                                     group.first(),
                                     new MarkSplit(open.attempt() + 1, Stage.REQUESTED, open.partitions())));
                 });
     }
 
-    /** A node that misses a notice follows later, so only the request for a split needs all of them. */
-    private Future<String> tell(PartitionGroup group, Step step) {
-        return nodes.tell(SplitNotice.of(group, step));
+    private Future<?> tell(PartitionGroup group, Step step) {
+        return node.tell(SplitNotice.of(group, step));
     }
 }

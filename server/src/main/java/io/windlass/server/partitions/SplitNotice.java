@@ -14,9 +14,9 @@ import java.util.Locale;
  *
  * @param detail why an attempt has failed
  */
-record SplitNotice(String group, int generation, Step step, String detail) {
+public record SplitNotice(String group, int generation, Step step, String detail) {
     /** The work of a node; its word is the state that operators see. */
-    enum Step implements StoredCode {
+    public enum Step implements StoredCode {
         /** Only looks for a reason against the split. */
         @Code(0)
         CHECKING,
