@@ -10,6 +10,7 @@
   <logger name="io.windlass.kernel.raft" level="ERROR"/>
   <logger name="io.windlass.kernel.partition.upkeep.FileCare" level="OFF"/>
   <logger name="io.windlass.kernel.scrub.Scrub" level="OFF"/>
+  <logger name="io.windlass.server.partitions.SplitDriver" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="stderr"/>
   </root>

@@ -27,6 +27,12 @@ final class Accidents {
     private static final int CALLS_MAX = 8;
     private static final int GONE_PERCENT = 40;
     private static final int FLIPS = 4;
+    private static final List<AccidentKind> STRIKES = List.of(
+            AccidentKind.KILL,
+            AccidentKind.POWER,
+            AccidentKind.POWER_AT_STEP,
+            AccidentKind.PAUSE,
+            AccidentKind.LEADER_ALONE);
 
     /** The newest segments, which may hold entries that have not committed. */
     private static final int OPEN_SEGMENTS_MAX = 4;
@@ -140,6 +146,14 @@ final class Accidents {
         }
     }
 
+    /** Lets an accident happen to a node very soon, now and then. */
+    void mayStrike(NodeUnderTest node, int percent) {
+        if (!over && chance.percent(percent)) {
+            AccidentKind kind = chance.pick(chance.percent(50) || kinds.isEmpty() ? STRIKES : kinds);
+            scheduler.after(chance.nanos(10 * Scheduler.MILLI), () -> happen(kind, node));
+        }
+    }
+
     /** Whether a disk may be wiped in this run. */
     boolean losesDisks() {
         return !unlucky.isEmpty() && (kinds.contains(AccidentKind.WIPE) || leavesBehind);
@@ -150,10 +164,15 @@ final class Accidents {
     }
 
     private void happen(AccidentKind kind) {
-        if (over) {
+        if (!over) {
+            happen(kind, chance.pick(cluster.nodes()));
+        }
+    }
+
+    private void happen(AccidentKind kind, NodeUnderTest node) {
+        if (over || (cluster.nodes().size() == 1 && (kind == AccidentKind.SPLIT || kind == AccidentKind.BRIDGE))) {
             return;
         }
-        NodeUnderTest node = chance.pick(cluster.nodes());
         note(kind + " " + node.name());
         switch (kind) {
             case POWER -> end(node, true);

@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.ReplicaLink;
@@ -108,7 +109,15 @@ final class Cluster implements Caller.Site {
 
     /** The replica that reports itself as the leader of a partition, counted from 0, if any. */
     Optional<Life> decider(int partition) {
-        return up().flatMap(process -> process.own(partition).stream())
+        return decider(ledgers.get(partition));
+    }
+
+    /** The same for a partition of any generation. */
+    Optional<Life> decider(Ledger ledger) {
+        return nodes.stream()
+                .filter(node -> node.ledgers().contains(ledger))
+                .flatMap(node -> node.up().stream())
+                .flatMap(process -> process.own(Lineage.index(ledger.partition())).stream())
                 .filter(Life::leads)
                 .findFirst();
     }
@@ -124,6 +133,7 @@ final class Cluster implements Caller.Site {
             boolean complete = nodes.stream()
                     .filter(node -> !gone.contains(node))
                     .allMatch(node -> node.isReady()
+                            && node.ledgers().equals(ledgers)
                             && node.up().orElseThrow().life(partition).committed() == size);
             if (!complete || decider(i).isEmpty()) {
                 return false;
@@ -136,13 +146,12 @@ final class Cluster implements Caller.Site {
     List<String> state() {
         List<String> states = new ArrayList<>();
         for (NodeUnderTest node : nodes) {
-            for (int i = 0; i < ledgers.size(); i++) {
-                int partition = i;
+            for (Ledger ledger : node.ledgers()) {
                 states.add(node.up()
-                        .flatMap(process -> process.own(partition))
+                        .flatMap(process -> process.own(Lineage.index(ledger.partition())))
                         .map(life -> life.committed()
                                 + (life.leads() ? " leads" : " " + life.leader().orElse("?")))
-                        .map(text -> node.name() + "/" + (partition + 1) + " " + text)
+                        .map(text -> node.name() + "/" + ledger.partition() + " " + text)
                         .orElse(node.name() + (node.isUp() ? " has none" : " is down")));
             }
         }
@@ -169,19 +178,17 @@ final class Cluster implements Caller.Site {
 
         @Override
         public List<Alignment.Post> deciders() {
-            List<Alignment.Post> posts = new ArrayList<>();
-            for (int i = 0; i < ledgers.size(); i++) {
-                posts.add(new Decider(i));
-            }
-            return posts;
+            return node(node).ledgers().stream()
+                    .<Alignment.Post>map(Decider::new)
+                    .toList();
         }
     }
 
-    /** Sends tasks to the current leader of a partition, counted from 0. */
+    /** Sends tasks to the current leader of a partition. */
     private final class Decider implements Alignment.Post {
-        private final int partition;
+        private final Ledger partition;
 
-        Decider(int partition) {
+        Decider(Ledger partition) {
             this.partition = partition;
         }
 

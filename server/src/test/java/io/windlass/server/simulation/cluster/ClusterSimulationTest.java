@@ -53,6 +53,11 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void everyInvariantHoldsWhilePartitionsSplit() throws InterruptedException {
+        assertTrue(new SeedRuns(SplitSimulation::run, FIRST, SeedCount.of(40)).run());
+    }
+
+    @Test
     void everyInvariantHoldsWhileReplicasMove() throws InterruptedException {
         assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30)).run());
     }

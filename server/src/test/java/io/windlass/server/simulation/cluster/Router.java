@@ -15,6 +15,7 @@ import io.windlass.server.simulation.wallet.Ledger;
 import io.windlass.server.simulation.wallet.Names;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class Router implements Service {
     private final Cluster cluster;
     private final List<Ledger> ledgers;
     private final int confirmed;
-    private final NodeUnderTest[] hints;
+    private final Map<Integer, NodeUnderTest> hints = new HashMap<>();
 
     /**
      * Creates a router; {@code confirmed} is the percentage of questions that must not be stale.
@@ -41,7 +42,6 @@ final class Router implements Service {
         this.cluster = cluster;
         this.ledgers = ledgers;
         this.confirmed = confirmed;
-        this.hints = new NodeUnderTest[ledgers.size()];
     }
 
     @Override
@@ -52,15 +52,15 @@ final class Router implements Service {
             node.call(
                     call,
                     (reply, from) -> {
-                        learn(home, reply.answer() instanceof Unavailable, from);
+                        learn(home, call, reply.answer() instanceof Unavailable, from);
                         onReply.accept(reply, from);
                     },
                     refusal -> {
-                        hints[home] = null;
+                        hints.remove(home);
                         onRefusal.accept(refusal);
                     });
         } else if (chance.percent(confirmed)) {
-            confirm(call, home, onReply, onRefusal);
+            confirm(call, onReply, onRefusal);
         } else {
             anyone().call(call, onReply, onRefusal);
         }
@@ -73,23 +73,24 @@ final class Router implements Service {
                 .send(
                         batch,
                         (part, from) -> {
-                            learn(home, true, from);
+                            learn(home, batch.parcels().get(0).call(), true, from);
                             onPart.accept(part, from);
                         },
                         refusal -> {
-                            hints[home] = null;
+                            hints.remove(home);
                             onRefusal.accept(refusal);
                         });
     }
 
-    private void confirm(Call call, int home, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal) {
+    private void confirm(Call call, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal) {
         NodeUnderTest node = anyone();
         if (!node.isReady()) {
             onRefusal.accept(new Unavailable(Reason.STARTING, "not ready"));
             return;
         }
-        long known = ledgers.get(home).size();
-        Life life = node.up().orElseThrow().life(home);
+        Up process = node.up().orElseThrow();
+        Life life = process.life(process.home(call));
+        long known = life.ledger().size();
         life.confirm(sure -> {
             if (sure) {
                 Violation.unless(
@@ -107,19 +108,19 @@ final class Router implements Service {
         });
     }
 
-    private void learn(int home, boolean refused, Up from) {
-        Life life = from.life(home);
+    private void learn(int home, Call call, boolean refused, Up from) {
+        Life life = from.life(from.home(call));
         if (refused && !life.leads()) {
             Optional<String> leader = life.leader();
-            hints[home] = leader.map(cluster::node).orElse(null);
+            hints.put(home, leader.map(cluster::node).orElse(null));
         }
     }
 
     private NodeUnderTest decider(int home) {
-        if (hints[home] == null || chance.percent(5)) {
-            hints[home] = anyone();
+        if (hints.get(home) == null || chance.percent(5)) {
+            hints.put(home, anyone());
         }
-        return hints[home];
+        return hints.get(home);
     }
 
     private NodeUnderTest anyone() {

@@ -8,13 +8,14 @@ import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Runs many seeds with one node or several: {@code --seeds N [--seed FIRST] [--nodes 1 | 3 | 5]}. With the first
- * argument {@code payments} it runs {@link PaymentRun} instead, with {@code stays} {@link StayRun}, and with {@code
- * moves} {@link PlacedSimulation}.
+ * argument {@code payments} it runs {@link PaymentRun} instead, with {@code stays} {@link StayRun}, with {@code moves}
+ * {@link PlacedSimulation}, and with {@code splits} {@link SplitSimulation}.
  */
 public final class SimulationMain {
     private SimulationMain() {}
@@ -22,13 +23,15 @@ public final class SimulationMain {
     /** Ends with status 1 if a seed failed, 2 if the arguments are wrong. */
     public static void main(String[] all) throws InterruptedException {
         String[] arguments =
-                Stream.of(all).filter(word -> !word.equals("moves")).toArray(String[]::new);
+                Stream.of(all).filter(word -> !word.matches("moves|splits")).toArray(String[]::new);
         Map<String, Long> options = new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
         boolean isPayments = arguments.length > 0 && arguments[0].matches("payments|stays");
-        boolean hasMoves = arguments.length < all.length;
+        boolean hasMoves = List.of(all).contains("moves");
+        boolean hasSplits = List.of(all).contains("splits");
         for (int i = isPayments ? 1 : 0; i < arguments.length; i += 2) {
             if (!options.containsKey(arguments[i]) || i + 1 == arguments.length) {
-                System.err.println("usage: [payments | stays | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
+                System.err.println(
+                        "usage: [payments | stays | moves | splits] --seeds N [--seed FIRST] [--nodes COUNT]");
                 System.exit(2);
             }
             options.put(arguments[i], Long.valueOf(arguments[i + 1]));
@@ -37,7 +40,9 @@ public final class SimulationMain {
         SeedRuns runs = new SeedRuns(
                 hasMoves
                         ? PlacedSimulation::run
-                        : seed -> isPayments ? payments(arguments[0], seed) : kernel(seed, nodes),
+                        : hasSplits
+                                ? SplitSimulation::run
+                                : seed -> isPayments ? payments(arguments[0], seed) : kernel(seed, nodes),
                 options.get("--seed"),
                 options.get("--seeds"));
         System.exit(runs.run() ? 0 : 1);

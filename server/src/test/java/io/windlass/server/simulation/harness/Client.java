@@ -69,6 +69,11 @@ public final class Client {
         return left == 0 && current.isEmpty();
     }
 
+    /** The number of calls that it has not begun. */
+    public int left() {
+        return left;
+    }
+
     /** Begins the next call after a while. */
     public void think() {
         if (left > 0) {

@@ -7,6 +7,7 @@ import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.DueCommands;
 import io.windlass.kernel.job.Wakeups;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
@@ -57,8 +58,18 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
                 });
             }
         };
-        if (!deciders.get(partition - 1).post(task)) {
-            onReplies.accept(List.of());
-        }
+        int own = life.ledger().partition();
+        Violation.unless(
+                Lineage.generation(partition) == Lineage.generation(own),
+                () -> "split: partition " + own + " writes to " + partition);
+        Alignment.Post receiver = deciders.get(Lineage.index(partition));
+        lending.carry(
+                () -> {
+                    if (!receiver.post(task)) {
+                        onReplies.accept(List.of());
+                    }
+                },
+                () -> receiver.post(there -> messages.forEach(message -> there.submit(feature, message, reply -> {}))),
+                () -> life.post(here -> onReplies.accept(List.of())));
     }
 }

@@ -36,6 +36,7 @@ final class Door<S> {
     private final Feature<S> feature;
     private final List<Life> lives;
     private final List<? extends Alignment.Post> deciders;
+    private final int first;
     private final PackedDoor<S> packed;
     private final Map<String, Endpoint<S>> endpoints = new HashMap<>();
     private UnaryOperator<Command<S>> format = Upgrading::sometimes;
@@ -45,6 +46,12 @@ final class Door<S> {
      * @param deciders where each is decided
      */
     Door(Feature<S> feature, List<Life> lives, List<? extends Alignment.Post> deciders) {
+        this(feature, lives, deciders, 1);
+    }
+
+    /** The same for a group whose lowest partition has the number {@code first}. */
+    Door(Feature<S> feature, List<Life> lives, List<? extends Alignment.Post> deciders, int first) {
+        this.first = first;
         this.feature = feature;
         this.lives = lives;
         this.deciders = deciders;
@@ -52,6 +59,10 @@ final class Door<S> {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             endpoints.put(endpoint.method() + " " + endpoint.path(), endpoint);
         }
+    }
+
+    int first() {
+        return first;
     }
 
     /** Makes every command log the newest format. */
@@ -73,7 +84,7 @@ final class Door<S> {
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
         if (endpoint.verb() instanceof Verb.Submit<S> || call.endpoint().startsWith("POST /v1/accounts/")) {
-            Verb.Intent<S> intent = intent(endpoint.verb(), request, call).in(lives.size(), 1);
+            Verb.Intent<S> intent = intent(endpoint.verb(), request, call).in(lives.size(), first);
             // A change of stripes waits for none, so that transfers race with it. Groups with hold
             // legs run without their plan, since the model knows no leg that funds another.
             boolean isPlanned = call.is(Call.OPEN)
@@ -81,7 +92,7 @@ final class Door<S> {
                     : call.is(Call.TRANSFER)
                             || (call.is(Call.GROUP) && !call.text("legs").contains("hold_id"));
             if (isPlanned && lives.size() > 1 && intent.spread().isPresent()) {
-                run(intent.spread().get().apply(1), onReply);
+                run(intent.spread().get().apply(first), onReply);
                 return;
             }
             Consumer<Reply> then =
@@ -117,7 +128,7 @@ final class Door<S> {
     }
 
     private void submit(Verb.Intent<S> unplaced, Consumer<Reply> then) {
-        Verb.Intent<S> intent = unplaced.in(lives.size(), 1);
+        Verb.Intent<S> intent = unplaced.in(lives.size(), first);
         if (intent.route().target() == Route.Target.INDEX) {
             deciders.get(intent.route().shift()).post(partition -> partition.submit(feature, intent.command(), then));
         } else {
@@ -153,7 +164,7 @@ final class Door<S> {
     }
 
     int send(Batch batch, Consumer<Map<Parcel, Told>> onPart) {
-        return packed.send(batch, onPart);
+        return packed.send(batch, first, onPart);
     }
 
     private void deliver(Route route, Consumer<Partition> task, Consumer<Reply> onReply) {

@@ -67,6 +67,29 @@ public record Drawn(
         return with(Math.max(2, partitions), limits);
     }
 
+    /** A copy with one or two clients, few accounts and no {@link #rounds}, whose runs are short. */
+    public Drawn brief() {
+        return new Drawn(
+                partitions,
+                first,
+                limits,
+                firstPartBytes,
+                clients / 4 + 1,
+                15 + callsPerClient / 2,
+                Math.min(accounts, 3),
+                thinkNanos / 4,
+                loopDelayNanos + (rounds() > 0 ? 1_000 : 0),
+                drift,
+                faultNanos / 2,
+                incidents / 2,
+                kinds);
+    }
+
+    /** A copy with {@code count} partitions. */
+    public Drawn startingWith(int count) {
+        return with(count, limits);
+    }
+
     /** A copy with trimmed logs in every third seed; makes no draw. */
     public Drawn ending() {
         boolean ends = loopDelayNanos / 1_000 % 3 == 1;

@@ -11,6 +11,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -124,6 +125,11 @@ public final class Guests implements Feature<GuestBook> {
     @Override
     public List<RowType<?>> tables() {
         return List.of(GuestBook.Guest.ROWS, GuestBook.Visit.ROWS);
+    }
+
+    @Override
+    public Division<GuestBook> division() {
+        return new Division<GuestBook>().copied(GuestBook.Guest.ROWS, GuestBook.Visit.ROWS);
     }
 
     @Override

@@ -44,6 +44,16 @@ public interface Lending {
         return false;
     }
 
+    /**
+     * Carries a delivery from one partition to another.
+     *
+     * @param unanswered delivers it at any later time, and drops the replies
+     * @param failure tells the sender that it has not arrived, in place of {@code delivery}
+     */
+    default void carry(Runnable delivery, Runnable unanswered, Runnable failure) {
+        delivery.run();
+    }
+
     /** The replies to a delivery from one partition to another; none if they are lost. */
     default List<Reply> delivered(List<Reply> replies) {
         return replies;

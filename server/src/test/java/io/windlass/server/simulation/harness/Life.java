@@ -104,6 +104,24 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
         return partition.orElseThrow();
     }
 
+    /** The model of its partition. */
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    /** The leader's timer. */
+    public Wakeups wakeups() {
+        return wakeups.orElseThrow();
+    }
+
+    /** Stops the partition, as a split does. */
+    public void stop(Runnable done) {
+        post(running -> running.stop(() -> {
+            failed = true;
+            done.run();
+        }));
+    }
+
     SharedTable shared() {
         return shared.orElseThrow();
     }

@@ -44,6 +44,9 @@ public final class NodeUnderTest implements Service, Caller.Site {
     private final Decay decay;
     private Runnable onFailure = () -> {};
     private Runnable whileDown = () -> {};
+    private Consumer<Up> onBoot = process -> {};
+    private final List<Ledger> roots;
+    private List<Ledger> ledgers = List.of();
     private Optional<Up> up = Optional.empty();
     private final List<SimulatedLoop> loops = new ArrayList<>();
     private SimulatedLoop raftLoop;
@@ -70,11 +73,28 @@ public final class NodeUnderTest implements Service, Caller.Site {
         this.disk = new SimulatedDisk(chance.fork());
         this.excuses = new Excuses(scheduler, disk);
         this.decay = new Decay(chance.fork(), disk, ledgers, trace);
-        for (Ledger ledger : ledgers) {
-            Shelf shelf = new Shelf(disk, ledger.partition(), excuses);
-            witnesses.add(new Witness(name(), ledger, shelf, excuses, trace));
-        }
+        this.roots = List.copyOf(ledgers);
+        host(roots);
         disk.fillsFirst(drawn.firstPartBytes());
+    }
+
+    /** Lets the next process start these partitions. */
+    public void host(List<Ledger> partitions) {
+        ledgers = partitions;
+        witnesses.clear();
+        for (Ledger ledger : ledgers) {
+            witnesses.add(new Witness(name(), ledger, new Shelf(disk, ledger.partition(), excuses), excuses, trace));
+        }
+    }
+
+    /** The models of its partitions, which may have split on other nodes. */
+    public List<Ledger> ledgers() {
+        return ledgers;
+    }
+
+    /** Sets what happens when a process without a placement has started its partitions. */
+    public void onBoot(Consumer<Up> action) {
+        onBoot = action;
     }
 
     /** Its name among the others. */
@@ -189,7 +209,8 @@ public final class NodeUnderTest implements Service, Caller.Site {
         List<Life> lives = new ArrayList<>();
         List<Alignment.Post> deciders = neighbours.deciders();
         boolean alone = deciders.isEmpty();
-        Door<?> door = new Door<>(features.get(0), lives, alone ? lives : deciders);
+        Door<?> door = new Door<>(
+                features.get(0), lives, alone ? lives : deciders, ledgers.get(0).partition());
         Up begun = new Up(lives, door, alone);
         up = Optional.of(begun);
         List<Partition> partitions = new ArrayList<>();
@@ -209,6 +230,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
                 new Couriers(lives.get(i), features, alone ? lives : deciders, lending).begin(clock);
             }
         }
+        onBoot.accept(begun);
     }
 
     private PartitionPorts ports(Disk lent, int link, BooleanSupplier isAlive) {
@@ -260,7 +282,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
     public void wipe() {
         trace.add("an empty disk");
         disk.wipe();
-        witnesses.forEach(witness -> witness.shelf().lose());
+        host(roots);
     }
 
     @Override

@@ -42,12 +42,12 @@ final class PackedDoor<S> {
      * Submits packed transfers, and reports each partition's results as they arrive. Returns the
      * number of parts.
      */
-    int send(Batch batch, Consumer<Map<Parcel, Told>> onPart) {
+    int send(Batch batch, int first, Consumer<Map<Parcel, Told>> onPart) {
         Packed<S> packed = kind().opener().open(CALLER, batch.bytes()).orElseThrow();
         Map<Integer, List<Integer>> homes = new TreeMap<>();
         for (int i = 0; i < packed.count(); i++) {
             int home = packed.partition(i, lives.size());
-            home = home == PackedCommands.SEVERAL ? packed.across(i, lives.size(), 1) : home;
+            home = home == PackedCommands.SEVERAL ? packed.across(i, lives.size(), first) : home;
             homes.computeIfAbsent(home, key -> new ArrayList<>()).add(i);
         }
         homes.forEach((home, places) -> send(batch, packed, home, places, onPart));

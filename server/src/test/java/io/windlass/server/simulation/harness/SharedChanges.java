@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.harness;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.server.simulation.wallet.Fact;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class SharedChanges {
                 "shared: behind change " + known + " partition " + partition + " has " + change);
         if (change.change() > decided.size()) {
             // Each partition begins with the same edition by itself.
-            boolean own = partition == 1 || change instanceof Fact.Adopted;
+            boolean own = Lineage.index(partition) == 0 || change instanceof Fact.Adopted;
             Violation.unless(own, "shared: not committed in the lowest partition: " + change);
             decided.add(change);
         }

@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.harness;
 
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.server.simulation.wallet.Names;
 import io.windlass.server.simulation.wallet.Parcel;
@@ -90,6 +91,11 @@ public final class Up {
     /** The replica that serves it a partition, counted from 0; may be that of another node. */
     public Life life(int index) {
         return lives.get(index);
+    }
+
+    /** The number of splits that have led to its partitions. */
+    public int generation() {
+        return Lineage.generation(door.first());
     }
 
     /** The partition that serves a call, counted from 0. */

@@ -32,6 +32,22 @@ record Account(
         return with(newState, newLimit, newPosted, newHeld, incoming, sequence);
     }
 
+    /** A stripe that a split has begun at {@code sequence}. */
+    Account anew(long sequence) {
+        return new Account(
+                handle,
+                id,
+                currency,
+                kind,
+                state,
+                limit,
+                BigInteger.ZERO,
+                BigInteger.ZERO,
+                BigInteger.ZERO,
+                1,
+                sequence);
+    }
+
     /** A copy with these changes to its three balances. */
     Account plus(long morePosted, long moreHeld, long moreIncoming, long sequence) {
         return with(

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.server.simulation.harness.Call;
 import io.windlass.server.simulation.harness.Life;
@@ -40,7 +41,7 @@ public final class Answers {
         this.ledgers = ledgers;
         this.full = full;
         this.attempts = new Attempts(ledgers);
-        this.packed = new PackedAnswers(ledgers, attempts);
+        this.packed = new PackedAnswers(attempts);
     }
 
     /** Returns the committed sequence of the partition that serves the call. */
@@ -56,9 +57,10 @@ public final class Answers {
     public void isNew(Call call, Reply reply, long known) {
         // A plan that ends early has the positions of other partitions, whose sequences are unrelated to this one.
         boolean isNew = reply.positions().stream()
+                .filter(position -> position.partition() >= ledgers.get(0).partition())
                 .filter(position -> known == 0
                         || !(reply.answer() instanceof Unavailable)
-                        || position.partition() == Names.home(call, ledgers.size()) + 1)
+                        || Lineage.index(position.partition()) == Names.home(call, ledgers.size()))
                 .allMatch(position -> position.sequence() >= known);
         Violation.unless(
                 isNew || reply.answer().equals(SharedTable.STALE) || isOfFirst(reply) || !call.isCommand(),
@@ -93,12 +95,12 @@ public final class Answers {
             Violation.unless(
                     malformed.code().equals(Malformed.POSITION_EXPIRED), () -> call + " is malformed: " + text);
             int asked = node.home(call);
-            expired(ledgers.get(asked), call.id(), node.oldest(asked));
+            expired(node.life(asked).ledger(), call.id(), node.oldest(asked));
             return true;
         }
-        int home = call.isPrepared() ? partition(reply) : node.home(call);
-        Ledger ledger = ledgers.get(home);
+        int home = call.isPrepared() ? partition(reply, node) : node.home(call);
         Life life = node.life(home);
+        Ledger ledger = life.ledger();
         long sequence = sequence(reply.position());
         Violation.unless(
                 sequence <= node.committed(home),
@@ -112,7 +114,7 @@ public final class Answers {
             return false;
         }
         if (call.isCommand() && text.startsWith("PENDING")) {
-            has(text, at(ledger) + sequence + "\"");
+            has(text, at(ledger, sequence));
             return false;
         }
         switch (call.endpoint()) {
@@ -191,7 +193,7 @@ public final class Answers {
         Violation.unless(
                 other == null || other.equals(text),
                 () -> "I7: two answers for " + call.id() + ": " + other + " and " + text);
-        has(text, at(ledger) + outcome.sequence() + "\"");
+        has(text, at(ledger, outcome.sequence()));
         if (logged.word().isEmpty()) {
             hasBalance(text, "from_balance", logged.from(), logged.fromBalance());
             hasBalance(text, "to_balance", logged.to(), logged.toBalance());
@@ -215,7 +217,7 @@ public final class Answers {
         has(text, "\"posted\":\"" + account.text(account.posted()) + "\"");
         has(text, "\"available\":\"" + account.text(account.available()) + "\"");
         has(text, "\"version\":" + account.version() + ",");
-        has(text, at(ledger) + committed + "\"");
+        has(text, at(ledger, committed));
     }
 
     private static void lookUp(Ledger ledger, Call call, String text, long sequence) {
@@ -231,7 +233,7 @@ public final class Answers {
         }
         Ledger.Outcome outcome =
                 ledger.outcome(call.id()).orElseThrow(() -> new Violation("found, not logged: " + text));
-        has(text, at(ledger) + outcome.sequence() + "\"");
+        has(text, at(ledger, outcome.sequence()));
         has(text, outcome.transfer().word().isEmpty() ? "\"SUCCEEDED\"" : "\"REJECTED\"");
     }
 
@@ -262,14 +264,14 @@ public final class Answers {
                 && yen == !call.text("amount").contains(".");
     }
 
-    /** The partition that has answered, counted from 0. */
-    private static int partition(Reply reply) {
-        String position = reply.position();
-        return Integer.parseInt(position.substring(0, position.indexOf(':'))) - 1;
+    /** The partition that has answered, or its heir, counted from 0. */
+    private static int partition(Reply reply, Up node) {
+        return Lineage.index(
+                Lineage.in(node.generation(), reply.positions().get(0).partition()));
     }
 
-    private static String at(Ledger ledger) {
-        return "\"position\":\"" + ledger.partition() + ":";
+    private static String at(Ledger ledger, long sequence) {
+        return "\"position\":\"" + ledger.partitionAt(sequence) + ":" + sequence + "\"";
     }
 
     private static void hasBalance(String text, String member, String account, String balance) {

@@ -4,10 +4,12 @@ import io.windlass.server.simulation.harness.Violation;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The naive model of the wallet: maps and big numbers, fed with committed events alone.
@@ -79,6 +81,29 @@ final class Balances {
 
     boolean isOpened(String accountId, long sequence) {
         return find(accountId, sequence).isPresent();
+    }
+
+    /** Takes the accounts that a child {@code keeps}; its other stripes begin anew at {@code sequence}. */
+    void inherit(Balances parent, long sequence, Predicate<String> keeps) {
+        for (Account old : parent.byId.values()) {
+            boolean isKept = keeps.test(old.id());
+            if (isKept || Names.STRIPED.contains(old.id())) {
+                Account account = isKept ? old : old.anew(sequence);
+                byHandle.put(account.handle(), account);
+                byId.put(account.id(), account);
+                histories.put(
+                        account.id(), new ArrayList<>(isKept ? parent.histories.get(old.id()) : List.of(account)));
+                sums.put(account.currency(), BigInteger.ZERO);
+            }
+        }
+        debts.putAll(parent.debts);
+        Names.STRIPED.forEach(
+                id -> find(id).ifPresent(stripe -> crossings.stripes().inherited(this, stripe)));
+        pledges.inherit(parent.pledges, keeps);
+    }
+
+    Collection<Account> accounts() {
+        return byId.values();
     }
 
     /** Applies the next event; returns the outcome of a transfer, if it is one. */

@@ -39,12 +39,12 @@ public final class Deals implements Wishes {
     @Override
     public Wish next() {
         ids++;
-        if (ids <= Names.STRIPED.size()) {
+        if (ids <= names.striped().size()) {
             return new Call(
                     Call.OPEN, Map.of("account_id", Names.STRIPED.get(ids - 1), "currency", "USD", "kind", "external"));
         }
         int dice = chance.between(1, 100);
-        if (dice > 94) {
+        if (dice > 94 && !names.striped().isEmpty()) {
             return changeOfStripes();
         }
         if (dice <= 8 && !older.isEmpty()) {
@@ -142,7 +142,9 @@ public final class Deals implements Wishes {
     }
 
     private String bank(String currency) {
-        return currency.equals("u") && chance.percent(50) ? chance.pick(Names.STRIPED) : names.bank(currency, home());
+        return currency.equals("u") && chance.percent(50) && !names.striped().isEmpty()
+                ? chance.pick(Names.STRIPED)
+                : names.bank(currency, home());
     }
 
     private String customer(String currency, int home) {

@@ -36,6 +36,8 @@ public interface Fact {
     int REVERSALS_ARCHIVED = 0x01C9;
     int INDEXED = 0x01CD;
     int FORMAT_RAISED = 0x0F82;
+    int SPLIT_MARKED = 0x0F85;
+    int DIVIDED = 0x0F87;
     int CONFIRMED = 0x01FF;
 
     /** Orders of another feature to the wallet: a transfer, an account. */
@@ -133,6 +135,9 @@ public interface Fact {
     /** An event that moves no money: a round of {@link Guests}, or another feature's order. */
     record Stirred() implements Fact {}
 
+    /** The first event of a child. */
+    record Divided() implements Fact {}
+
     /** A currency was registered. */
     record Registered(long change, int number, int scale, String code, String name) implements Shared {}
 
@@ -208,8 +213,8 @@ public interface Fact {
         if (type == CONFIRMED) {
             return new Confirmed(source.u32(), source.u64());
         }
-        if (movesNoMoney(type)) {
-            return new Stirred();
+        if (movesNoMoney(type) || type == DIVIDED) {
+            return type == DIVIDED ? new Divided() : new Stirred();
         }
         if (type == TRY_DEFERRED) {
             return new TriedFact.Deferred(source.u32(), source.u64());
@@ -361,6 +366,7 @@ public interface Fact {
                 || type == STRIPED
                 || type == STRIPES_ORDERED
                 || type == FORMAT_RAISED
+                || type == SPLIT_MARKED
                 || type == ORDERED
                 || type == ACCOUNT;
     }

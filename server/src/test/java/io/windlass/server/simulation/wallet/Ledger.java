@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.wallet;
 
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.Consensus.Proposal;
 import io.windlass.server.simulation.harness.SharedChanges;
 import io.windlass.server.simulation.harness.Violation;
@@ -41,6 +42,8 @@ public final class Ledger {
     private final Map<Long, String> accountIds = new HashMap<>();
     private long lastTime;
     private long sharedNumber;
+    private Optional<Ledger> parent = Optional.empty();
+    private List<Ledger> children = List.of();
 
     /** The ledger of a partition in which nothing has committed. */
     public Ledger(int partition, SharedChanges shared, Crossings crossings) {
@@ -66,6 +69,50 @@ public final class Ledger {
 
     public int partition() {
         return partition;
+    }
+
+    /** The partition that has logged the event at {@code sequence}: this one, or an ancestor. */
+    int partitionAt(long sequence) {
+        return parent.filter(one -> sequence <= one.size)
+                .map(one -> one.partitionAt(sequence))
+                .orElse(partition);
+    }
+
+    /** The two ledgers that go on after a split; none before it. */
+    public List<Ledger> children() {
+        return children;
+    }
+
+    /** Ends the log of a partition whose group had {@code partitions}. Nothing may be in flight. */
+    public void split(int partitions) {
+        Violation.unless(crossings.areOver(), () -> "split: decided before the end of " + crossings);
+        children = Lineage.descendants(partition, Lineage.generation(partition) + 1)
+                .mapToObj(number -> child(number, 2 * partitions))
+                .toList();
+        crossings.stripes().ended(balances);
+    }
+
+    private Ledger child(int number, int partitions) {
+        Ledger child = new Ledger(number, shared, crossings);
+        child.parent = Optional.of(this);
+        child.frames.putAll(frames);
+        child.digests.putAll(digests);
+        child.outcomes.putAll(outcomes);
+        child.currencies.putAll(currencies);
+        child.terms.putAll(terms);
+        child.accountIds.putAll(accountIds);
+        child.size = size;
+        child.lastTime = lastTime;
+        child.sharedNumber = sharedNumber;
+        int index = Lineage.index(number);
+        // A stripe that is at home in neither child goes to the lower one.
+        child.balances.inherit(
+                balances,
+                size + 1,
+                id -> Names.home(id, partitions) / 2 == index / 2
+                        ? Names.home(id, partitions) == index
+                        : index % 2 == 0);
+        return child;
     }
 
     /** The money that is on its way between all partitions. */
@@ -148,6 +195,10 @@ public final class Ledger {
     }
 
     private void apply(Fact fact) {
+        Violation.unless(children.isEmpty(), () -> "split: partition " + partition + " goes on with " + fact);
+        Violation.unless(
+                fact instanceof Fact.Divided == (parent.isPresent() && size == parent.get().size),
+                () -> "split: event " + (size + 1) + " of partition " + partition + " is " + fact);
         size++;
         if (fact instanceof Fact.Shared change) {
             shared.committed(partition, sharedNumber, change);

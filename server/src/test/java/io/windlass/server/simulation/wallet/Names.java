@@ -36,6 +36,11 @@ public final class Names {
         return partitions;
     }
 
+    /** The striped accounts: none in a group that begins with one partition. */
+    List<String> striped() {
+        return partitions == 1 ? List.of() : STRIPED;
+    }
+
     /** The bank of a currency in a partition, counted from 0. */
     String bank(String currency, int index) {
         return ids.get(currency + "-bank" + index).get(0);

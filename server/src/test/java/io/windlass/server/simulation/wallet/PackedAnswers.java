@@ -10,7 +10,6 @@ import io.windlass.server.simulation.harness.Violation;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -20,12 +19,10 @@ import java.util.Map;
 final class PackedAnswers {
     private static final String MISMATCH = "idempotency-mismatch";
 
-    private final List<Ledger> ledgers;
     private final Attempts attempts;
     private final Map<Integer, String> words = new HashMap<>();
 
-    PackedAnswers(List<Ledger> ledgers, Attempts attempts) {
-        this.ledgers = ledgers;
+    PackedAnswers(Attempts attempts) {
         this.attempts = attempts;
         for (Rejection rejection : new WalletFeature().rejections()) {
             words.put(rejection.number(), rejection.code());
@@ -53,17 +50,17 @@ final class PackedAnswers {
             return;
         }
         int home = node.home(parcel.call());
+        Ledger ledger = node.life(home).ledger();
         if (told.code() == PackedResults.POSITION_EXPIRED) {
-            Answers.expired(ledgers.get(home), parcel.call().id(), node.oldest(home));
+            Answers.expired(ledger, parcel.call().id(), node.oldest(home));
             return;
         }
         boolean isOther = MISMATCH.equals(words.get(told.code()));
-        if (isOther && ledgers.get(home).crossings().begun(parcel.call().id()).isPresent()) {
+        if (isOther && ledger.crossings().begun(parcel.call().id()).isPresent()) {
             return;
         }
-        Ledger.Outcome outcome = ledgers.get(home)
-                .outcome(parcel.call().id())
-                .orElseThrow(() -> new Violation("I13: told, not logged: " + told));
+        Ledger.Outcome outcome =
+                ledger.outcome(parcel.call().id()).orElseThrow(() -> new Violation("I13: told, not logged: " + told));
         Violation.unless(
                 told.position().sequence() <= node.committed(home),
                 () -> "I13: " + parcel + " was told, not committed: " + told);
@@ -76,7 +73,7 @@ final class PackedAnswers {
         }
         Violation.unless(isSame(parcel, outcome), () -> "I7: another transfer got the answer of the first: " + told);
         attempts.decided(parcel.call(), told.isReplayed());
-        compare(told, outcome, new Told.Place(home + 1, outcome.sequence()));
+        compare(told, outcome, new Told.Place(ledger.partitionAt(outcome.sequence()), outcome.sequence()));
     }
 
     private void compare(Told told, Ledger.Outcome outcome, Told.Place place) {

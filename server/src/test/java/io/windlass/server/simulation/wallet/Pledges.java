@@ -4,6 +4,7 @@ import io.windlass.server.simulation.harness.Violation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The naive model of holds: the held amount equals their remainders (I2); no hold pays more than it
@@ -44,6 +45,24 @@ final class Pledges {
     /** Notes a hold that was opened. */
     void open(Fact.Wanted wanted, long seconds, long timeNanos, boolean isAcross) {
         open.put(new Id(wanted.from(), wanted.id()), Pledge.of(wanted, seconds, timeNanos, isAcross));
+    }
+
+    /** Takes the holds of the payers that a child {@code keeps}; their receivers may be in its sibling. */
+    void inherit(Pledges parent, Predicate<String> keeps) {
+        parent.open.forEach((id, old) -> {
+            if (keeps.test(id.from())) {
+                boolean parts = !old.isAcross() && !old.to().isEmpty() && !keeps.test(old.to());
+                open.put(id, new Pledge(old.to(), old.currency(), old.remaining(), old.end(), old.isAcross() || parts));
+                if (parts) {
+                    groups.expect(
+                            new Fact.Wanted(id.hold(), old.currency(), old.remaining(), id.from(), old.to(), "", 0));
+                }
+            }
+        });
+    }
+
+    int count() {
+        return open.size();
     }
 
     /** The hold, unless it has ended or a group has locked it until its decision. */

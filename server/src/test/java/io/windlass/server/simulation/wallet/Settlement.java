@@ -1,8 +1,10 @@
 package io.windlass.server.simulation.wallet;
 
+import io.windlass.features.wallet.ledger.AccountRow;
+import io.windlass.features.wallet.ledger.Transit;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.CutPart;
-import io.windlass.kernel.table.RowType;
 import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.NodeUnderTest;
 import io.windlass.server.simulation.harness.Violation;
@@ -11,13 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks the rows of all partitions when no transfer is open: the amount that one partition sent
  * equals the amount that the other received (I16), and ended transfers leave no rows.
  */
 public final class Settlement {
-    private static final RowType<Debt> ROWS = new Layout();
     private static final Set<String> OPEN = Set.of(
             "open-transfers",
             "open-groups",
@@ -35,25 +37,17 @@ public final class Settlement {
 
     private Settlement() {}
 
-    /** A debt of one partition to another, in a currency of a tenant, as a sum of 128 bits. */
-    private record Debt(int debtor, long subject, long high, long low) {
-        Debt between(int partition) {
-            return new Debt(Math.min(partition, debtor), subject, Math.max(partition, debtor), 0);
-        }
-
-        BigInteger balance() {
-            BigInteger upper = BigInteger.valueOf(high).shiftLeft(Long.SIZE);
-            return upper.add(new BigInteger(Long.toUnsignedString(low)));
-        }
-    }
+    /** Two partitions and a currency; the same partition twice for its own books. */
+    private record Debt(int lower, int higher, int currency) {}
 
     /** Fails unless the books of a node that is at rest are right. */
     public static void check(NodeUnderTest node, List<Ledger> ledgers) {
         Settlement settlement = new Settlement();
         for (Ledger ledger : ledgers) {
-            Life life = node.up().orElseThrow().life(ledger.partition() - 1);
+            Life life = node.up().orElseThrow().life(Lineage.index(ledger.partition()));
             Cut cut = life.partition().cut();
-            cut.forEach(ROWS, row -> settlement.add(ledger.partition(), row));
+            cut.forEach(Transit.ROWS, row -> settlement.add(ledger.partition(), row));
+            settlement.compare(cut, ledger);
             cut.parts().forEach(settlement::count);
             cut.release();
         }
@@ -72,34 +66,39 @@ public final class Settlement {
         open += OPEN.contains(part.table()) ? part.count() : 0;
     }
 
-    private void add(int partition, Debt debt) {
-        sums.merge(debt.between(partition), debt.balance(), BigInteger::add);
+    /** Both children keep the clearing accounts of their parent, so those with ancestors and siblings have no equal. */
+    private void add(int partition, Transit row) {
+        int other = row.partition();
+        int generation = Lineage.generation(partition);
+        sums.merge(new Debt(partition, partition, row.currency()), row.balance(), BigInteger::add);
+        if (Lineage.generation(other) == generation
+                && (generation == 0 || Lineage.parent(other) != Lineage.parent(partition))) {
+            sums.merge(
+                    new Debt(Math.min(partition, other), Math.max(partition, other), row.currency()),
+                    row.balance(),
+                    BigInteger::add);
+        }
     }
 
-    private static final class Layout implements RowType<Debt> {
-        @Override
-        public String name() {
-            return "transit-accounts";
-        }
-
-        @Override
-        public int keyWords() {
-            return 2;
-        }
-
-        @Override
-        public int words() {
-            return 4;
-        }
-
-        @Override
-        public void write(Debt row, long[] words, int at) {
-            throw new UnsupportedOperationException("only the wallet writes them");
-        }
-
-        @Override
-        public Debt read(long[] words, int at) {
-            return new Debt((int) words[at], words[at + 1], words[at + 2], words[at + 3]);
-        }
+    /** A partition has the accounts and holds of the model, and no others. */
+    private void compare(Cut cut, Ledger ledger) {
+        int partition = ledger.partition();
+        Map<Long, BigInteger> posted = new HashMap<>();
+        cut.forEach(AccountRow.ROWS, row -> {
+            if (!row.hasLeft()) {
+                posted.put(row.handle(), BigInteger.valueOf(row.standing().posted()));
+                sums.merge(new Debt(partition, partition, row.currency()), posted.get(row.handle()), BigInteger::add);
+            }
+        });
+        Violation.unless(
+                posted.equals(ledger.balances().accounts().stream()
+                        .collect(Collectors.toMap(Account::handle, Account::posted))),
+                () -> "I5: partition " + partition + " has other accounts: " + posted);
+        long holds = cut.parts().stream()
+                .filter(part -> part.table().equals("holds"))
+                .mapToLong(CutPart::count)
+                .sum();
+        Violation.unless(
+                holds == ledger.balances().pledges().count(), "I2: partition " + partition + " has other holds");
     }
 }

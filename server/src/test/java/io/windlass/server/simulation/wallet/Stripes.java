@@ -25,6 +25,16 @@ final class Stripes {
         Violation.unless(sum.signum() == 0 && !hasReserved, () -> "I10: " + stripe.id() + " is closed and not empty");
     }
 
+    /** A child of a split has a stripe. */
+    void inherited(Balances child, Account stripe) {
+        byId.get(stripe.id()).put(child, stripe);
+    }
+
+    /** A split has ended a partition. */
+    void ended(Balances parent) {
+        byId.values().forEach(all -> all.remove(parent));
+    }
+
     boolean areAlike() {
         return byId.values().stream()
                 .allMatch(all ->
