@@ -107,8 +107,8 @@ final class ClusterMutants {
             planted(
                     "a deposed leader keeps the rows that it had decided",
                     PARTITION,
-                    "        tables.drop();\n        decided = applied.end();\n",
-                    "decided = applied.end();\n"),
+                    "tables.drop(); inFlight.leave();",
+                    "inFlight.leave();"),
             planted("nobody hears that a frame will never commit", PARTITION, "        inFlight.refuseLeft();\n", ""),
             planted(
                     "a stranger asks only once to be taken in",

@@ -87,7 +87,7 @@ class WalletMutantsTest {
                     "I8"),
             new Planted(
                     "a hold that was voided is still there",
-                    new SourceMutant(WALLET + "holds/Holds.java", "open.remove(hold.id());", ""),
+                    new SourceMutant(WALLET + "holds/Holds.java", "open.contains(hold.id())", "false"),
                     ""));
 
     @TempDir
