@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.Splits;
 import io.windlass.server.production.Commands;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -91,6 +93,43 @@ class ReleasedDataIT {
         BackupProcess.replay("--data", data.toString(), "--diff").done();
     }
 
+    @Tag("release")
+    @ParameterizedTest
+    @CsvSource({"1, 2026-12-26 07:00:00", "2, 2026-12-26 07:00:00", "3, 2026-12-29 05:30:00"})
+    void itReadsTheSameAfterASplitAndTakesNewTransfers(String format, String time) throws Exception {
+        JsonNode answers = open("/released/format-" + format);
+        try (RunningServer server = start(at(time))) {
+            Client http = server.client();
+            for (String group : List.of("money", "live")) {
+                Splits.split(http, group, 2 * Splits.count(http, group));
+            }
+            compare(answers, http, ReleasedDataIT::unparted);
+            for (int i = 0; i < 6; i++) {
+                http.post(
+                                "/v1/transfers/fund-" + i + "/reverse",
+                                "{\"from_account\":\"bank\",\"amount\":\"0.10\"}",
+                                "Idempotency-Key",
+                                "back-" + i)
+                        .has("/status", "SUCCEEDED");
+            }
+            http.get("/v1/audit/trial-balance").has("/balanced", "true");
+        }
+        BackupProcess.replay("--data", data.toString()).done();
+    }
+
+    /** Also drops what counts the partitions, or names their newest event. */
+    private static JsonNode unparted(String path, JsonNode answer) {
+        ObjectNode rest = (ObjectNode) lasting(path, answer);
+        if (!rest.has("transaction_id") && !path.endsWith("/scores")) {
+            rest.remove(List.of("position", "time"));
+        }
+        if (path.contains("/statement")) {
+            rest.remove("next_cursor");
+            rest.withObject("/closing").remove("at");
+        }
+        return path.startsWith("/v1/topics") ? rest : rest.remove(List.of("stripes", "partitions", "cut"));
+    }
+
     private static Client client(RunningServer server, String key) {
         return new Client(server.client().base(), server.client().http(), key);
     }
@@ -131,11 +170,13 @@ class ReleasedDataIT {
         List<Executable> checks = new ArrayList<>();
         for (JsonNode read : answers.get("reads")) {
             String path = read.get(0).asText();
-            JsonNode now = kept.apply(path, http.get(path).json());
+            JsonNode answer = http.get(path).json();
+            JsonNode whole = answer.get("next_cursor");
+            JsonNode now = kept.apply(path, answer);
             JsonNode cursor = read.get(1).path("next_cursor");
             if (path.contains("/statement?") && cursor.isTextual()) {
-                JsonNode whole = now.get("next_cursor");
-                assertEquals(page(http, path, cursor), page(http, path, whole), path);
+                assertEquals(
+                        kept.apply(path, page(http, path, cursor)), kept.apply(path, page(http, path, whole)), path);
                 ((ObjectNode) now).put("next_cursor", withoutVersions(whole.asText()));
             }
             checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
