@@ -137,7 +137,7 @@ public final class ClusterVerbs extends Subcommand {
                 JsonObject.of("group", group, "count", count).toBuffer());
         print(
                 answer,
-                group + " gets the partitions "
+                group + (options.isDryRun ? " would get" : " gets") + " the partitions "
                         + answer.getJsonArray("partitions").stream()
                                 .map(Object::toString)
                                 .collect(Collectors.joining(", ")));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.windlass.base.client.Await;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.server.PlacedNodes;
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -48,6 +49,18 @@ class SplitIT {
             node.post("/v1/cluster/partitions?dry_run=true", "{\"group\":\"money\",\"count\":2}")
                     .expect(200)
                     .has("/partitions/1", "4002");
+            String[] dryRun = {
+                "cluster",
+                "split",
+                MONEY,
+                "2",
+                "--dry-run",
+                "--target",
+                node.base().getAuthority()
+            };
+            assertEquals(
+                    "money would get the partitions 4001, 4002",
+                    VerbRun.of(dryRun).done().output().strip());
             assertEquals(1, Splits.count(node, MONEY));
             Payers payers = new Payers(node, node);
             Splits.split(node, MONEY, 2);
