@@ -141,7 +141,7 @@ class BatchIT {
                 .body()
                 .toList();
 
-        List<String> ids = List.of("k~1", "own", "k~2");
+        List<String> ids = List.of("k~c40c6fe2~1", "own", "k~c40c6fe2~2");
         for (int i = 0; i < ids.size(); i++) {
             result(first, i, ids.get(i), "SUCCEEDED", 200, "");
             new Got(200, first.headers(), again.get(i))
@@ -150,6 +150,27 @@ class BatchIT {
                     .has("/replayed", "true");
         }
         http.post(PATH, body.replace("1.00", "2.00"), "Idempotency-Key", "k").has("/results/0/status", "REJECTED");
+    }
+
+    @Test
+    void aRetryInAnotherOrderOrOfSomeItemsRepeatsNone() {
+        String move = "{\"from_account\":\"%s\",\"to_account\":\"%s\",\"amount\":\"1.00\",\"currency\":\"USD\"}";
+        String out = move.formatted("c:bank", "c:purse");
+        String back = move.formatted("c:purse", "c:bank");
+        http.post(PATH, "{\"transfers\":[" + out + "," + back + "]}", "Idempotency-Key", "turn")
+                .has("/results/1/status", "SUCCEEDED");
+        for (String retry : List.of(back, back + "," + out)) {
+            http.post(PATH, "{\"transfers\":[" + retry + "]}", "Idempotency-Key", "turn")
+                    .has("/results/0/replayed", "true");
+        }
+
+        http.post("/v1/leaderboards", "{\"id\":\"go\"}").expect(201);
+        String second = "{\"user\":\"v\",\"delta\":2}";
+        for (String scores : List.of("{\"user\":\"u\",\"delta\":1}," + second, second)) {
+            http.post("/v1/leaderboards/go/scores/batch", "{\"scores\":[" + scores + "]}", "Idempotency-Key", "turn")
+                    .expect(200);
+        }
+        http.get("/v1/leaderboards/go").has("/entries/0/score", "2");
     }
 
     @Test

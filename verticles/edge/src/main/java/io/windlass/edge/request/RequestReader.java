@@ -192,7 +192,7 @@ public final class RequestReader {
 
     private BatchItem item(BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
         if (hasId() && raws[idIndex] == null) {
-            raws[idIndex] = context.nextId().orElse(null);
+            raws[idIndex] = context.nextId(owner(raws)).orElse(null);
         }
         Optional<String> trouble = in.takeTrouble();
         if (trouble.isPresent()) {
@@ -204,6 +204,15 @@ public final class RequestReader {
         Read<Request> read =
                 values(context.caller().principal(), raws, Optional.empty()).then(context::allowed);
         return new BatchItem(read instanceof Read.Good<?> ? known(raws) : id(raws), read);
+    }
+
+    /** The first field of an item's body, within which its id is unique. */
+    private String owner(Object[] raws) {
+        int first = 0;
+        while (fields[first].place() != Field.Place.BODY) {
+            first++;
+        }
+        return raws[first] instanceof String name ? name : "";
     }
 
     /** The id of a valid request, if it has one. */

@@ -97,7 +97,8 @@ public sealed interface Verb<S> {
      * item}. The batch's path has the same parameters as the item's path.
      *
      * @param member the one member of the body, a list
-     * @param item the endpoint of a single command; its commands are routed by id
+     * @param item the endpoint of a single command; its commands are routed by id. If they have an
+     *     id, it is unique within the first field of the body
      * @param submit the item's verb
      * @param packing an optional fast path for typical items; it must produce the same commands as
      *     {@code submit}

@@ -76,7 +76,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         }
         if (endpoint.verb() instanceof Verb.Batch<?> batch && batch.item().id().isPresent()) {
             String each = "Supplies " + batch.item().id().get().name()
-                    + " for the items without one: KEY~1, KEY~2 and so on.";
+                    + " for the items without one, counted for each payer or user.";
             header(operation, "Idempotency-Key", each).put("type", "string");
         }
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
