@@ -125,7 +125,7 @@ public final class ClusterVerbs extends Subcommand {
 
     @Command(name = "split", description = "Doubles the partitions of a group.")
     void split(
-            @Parameters(index = "0", paramLabel = "GROUP", description = "money or live") String group,
+            @Parameters(index = "0", paramLabel = "GROUP", description = "money, live or queue") String group,
             @Parameters(index = "1", paramLabel = "COUNT", description = "twice the present number") int count,
             @Mixin TargetOptions target,
             @Mixin MoveOptions options)

@@ -3,7 +3,6 @@ package io.windlass.server.config;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.scrub.CorruptFileException;
@@ -84,10 +83,11 @@ public final class GroupCounts {
         return generation == 0 ? others : others + start + generation + "\n";
     }
 
-    /** Fails if a data directory has descendants of {@code partitions} by now, so that their files may be gone. */
+    /** Fails if a group of {@code partitions} has others by now, so that files may be gone or left out. */
     public static void requireUnsplit(ReadableDisk disk, Collection<Integer> partitions) throws IOException {
         for (int present : partitions(disk)) {
-            if (!partitions.contains(present) && partitions.stream().anyMatch(one -> Lineage.descends(present, one))) {
+            if (!partitions.contains(present)
+                    && partitions.stream().anyMatch(one -> GroupKind.having(one) == GroupKind.having(present))) {
                 throw new IOException("the partitions of "
                         + GroupKind.having(present).groupName() + " have split meanwhile: try again");
             }
@@ -99,6 +99,11 @@ public final class GroupCounts {
         Properties kept = kept(disk);
         boolean isFounded = kept.getProperty(kind.groupName()) != null;
         return isFounded ? kept(kept, kind) : new PartitionGroup(kind, wanted);
+    }
+
+    /** The number of partitions that a group of a data directory began with; 1 if it has no such group. */
+    public static int founded(ReadableDisk disk, GroupKind kind) throws IOException {
+        return Integer.parseInt(kept(disk).getProperty(kind.groupName(), "1"));
     }
 
     private static PartitionGroup kept(Properties kept, GroupKind kind) {

@@ -35,7 +35,12 @@ public record PartitionGroup(GroupKind kind, int partitions, int generation) {
 
     /** The number of its lowest partition. */
     public int first() {
-        return Lineage.in(generation, kind.first());
+        return isAdding() ? kind.first() : Lineage.in(generation, kind.first());
+    }
+
+    /** Whether a split keeps the partitions and adds empty ones, instead of replacing each by two children. */
+    public boolean isAdding() {
+        return kind == GroupKind.QUEUE;
     }
 
     /** The numbers of its partitions, in order. */
@@ -46,5 +51,15 @@ public record PartitionGroup(GroupKind kind, int partitions, int generation) {
     /** The durability guarantee: a write is acknowledged once a majority has synced it. */
     public String durability() {
         return DURABILITY;
+    }
+
+    /** The first generation from this one on that has {@code count} partitions or more. */
+    public int generationWith(int count) {
+        return partitions >= count ? generation : in(generation + 1).generationWith(count);
+    }
+
+    /** How many of its partitions the generation before had too. */
+    public int kept() {
+        return isAdding() && generation > 0 ? partitions / 2 : 0;
     }
 }

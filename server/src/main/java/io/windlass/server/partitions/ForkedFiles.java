@@ -45,7 +45,7 @@ record ForkedFiles(FileDisk disk, GroupCounts counts) {
 
     /** Deletes what is left of the ancestors of a group. */
     void deleteAncestors(PartitionGroup group) throws IOException {
-        for (int generation = 0; generation < group.generation(); generation++) {
+        for (int generation = 0; generation < group.generation() && !group.isAdding(); generation++) {
             for (int ancestor : group.in(generation).numbers()) {
                 if (files(ancestor).exist()) {
                     delete(ancestor);

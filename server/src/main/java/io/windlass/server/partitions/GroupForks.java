@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the partitions of a group on this node by their children: when the driver of a split says so, or when another
+ * Replaces the partitions of a group on this node by their children, or adds some to the queue: when the driver of a split says so, or when another
  * node turns out to have them. Used on the loop of the node's partitions.
  */
 final class GroupForks {
@@ -65,11 +65,14 @@ final class GroupForks {
     void begin(GroupKind kind, Promise<Void> known, Supplier<Future<?>> founding) {
         PartitionGroup group = maker.config().groups().of(kind);
         openings.put(kind, known);
+        if (group.kept() > 0) {
+            steps.begun(group);
+        }
         changes.put(
                 kind,
                 founding.get()
                         .compose(done -> deleteAncestors(group))
-                        .compose(done -> partitions.deploy(group, known))
+                        .compose(done -> group.isAdding() ? add(group, 0) : partitions.deploy(group, known))
                         .onFailure(known::tryFail));
     }
 
@@ -94,8 +97,12 @@ final class GroupForks {
 
     /** This node serves the partitions of a group. */
     void served(PartitionGroup group, PartitionVerticle lowest) {
-        steps.finished(group.name());
-        driver.watch(group, lowest);
+        if (group.equals(maker.config().groups().of(group.kind()))) {
+            steps.finished(group.name());
+        }
+        if (!group.isAdding()) {
+            driver.watch(group, lowest);
+        }
     }
 
     /** A child exists only after its split is decided, so any node's word is enough. */
@@ -103,7 +110,11 @@ final class GroupForks {
         for (GroupKind kind : changes.keySet()) {
             PartitionGroup group = maker.config().groups().of(kind);
             if (changes.get(kind).succeeded()) {
-                fork(group, view.generation(group.first()));
+                fork(
+                        group,
+                        group.isAdding()
+                                ? group.generationWith(view.count(group.first()))
+                                : view.generation(group.first()));
             }
         }
     }
@@ -123,6 +134,10 @@ final class GroupForks {
             return;
         }
         PartitionGroup children = parents.in(generation);
+        if (children.isAdding()) {
+            changes.put(kind, grow(parents, children));
+            return;
+        }
         LOG.info("{} splits into the partitions {}", parents.name(), children.numbers());
         maker.service().splits().hold(parents.name());
         List<NodePartition> ended = partitions.take(parents);
@@ -133,6 +148,39 @@ final class GroupForks {
         stopped.onFailure(
                         problem -> LOG.error("a replica of {} did not stop: restart the node", parents.name(), problem))
                 .onSuccess(done -> share(parents, children));
+    }
+
+    /** The line in {@link GroupCounts#FILE} is the one step that counts. Without it, {@link #follow} tries again. */
+    private Future<?> grow(PartitionGroup before, PartitionGroup after) {
+        LOG.info("{} grows to the partitions {}", after.name(), after.numbers());
+        return context.executeBlocking(
+                        () -> {
+                            files.counts().split(after);
+                            return after;
+                        },
+                        false)
+                .compose(stored -> {
+                    steps.begun(after);
+                    maker.config().groups().replace(after);
+                    return add(after, before.generation() + 1);
+                })
+                .onFailure(problem -> LOG.error("{} could not grow: {}", after.name(), problem.toString()))
+                .otherwiseEmpty()
+                .onComplete(any -> forking.remove(after.kind()));
+    }
+
+    /** Deploys one generation after the other, so that none waits for the founding of a later one. */
+    private Future<Void> add(PartitionGroup group, int generation) {
+        return generation > group.generation() || isStopping
+                ? Future.succeededFuture()
+                : partitions
+                        .deploy(group.in(generation), openings.get(group.kind()))
+                        .compose(done -> add(group, generation + 1));
+    }
+
+    /** Completes when the newest fork of a group has ended on this node. */
+    Future<?> settled(PartitionGroup group) {
+        return changes.get(group.kind()).otherwiseEmpty();
     }
 
     private void share(PartitionGroup parents, PartitionGroup children) {

@@ -12,24 +12,32 @@ import java.util.function.Supplier;
  */
 final class MemoryShare implements IntSupplier {
     private final String node;
-    private final List<Integer> group;
     private final Supplier<ClusterView> view;
-    private volatile Counted counted = new Counted(-1, 1);
+    private volatile List<Integer> group = List.of();
+    private volatile Counted counted = new Counted(-1, 0, 1);
 
-    private record Counted(long version, int replicas) {}
+    private record Counted(long version, int partitions, int replicas) {}
 
-    MemoryShare(String node, List<Integer> group, Supplier<ClusterView> view) {
+    MemoryShare(String node, Supplier<ClusterView> view) {
         this.node = node;
-        this.group = group;
         this.view = view;
+    }
+
+    /** Takes the present partitions of the group, which only become more. */
+    MemoryShare among(List<Integer> partitions) {
+        if (partitions.size() > group.size()) {
+            group = partitions;
+        }
+        return this;
     }
 
     @Override
     public int getAsInt() {
         Placement placement = view.get().placement();
         Counted now = counted;
-        if (now.version != placement.version()) {
-            now = new Counted(placement.version(), Math.max(1, placement.share(node, group)));
+        List<Integer> all = group;
+        if (now.version != placement.version() || now.partitions != all.size()) {
+            now = new Counted(placement.version(), all.size(), Math.max(1, placement.share(node, all)));
             counted = now;
         }
         return now.replicas;

@@ -20,13 +20,13 @@ import io.windlass.server.replica.ReplicaStatus;
 import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,7 @@ public final class NodePartitions {
     private final NodePlacement placement;
     private final GroupForks forks;
     private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
-    private final Map<GroupKind, OpenGroup> openings = new EnumMap<>(GroupKind.class);
+    private final OpenGroups openings;
     private final Restarts foundings = new Restarts();
     private volatile long sharing = -1;
     private volatile boolean isComplete;
@@ -69,6 +69,7 @@ public final class NodePartitions {
         this.counts = counts;
         this.service = maker.service();
         this.maker = maker;
+        this.openings = new OpenGroups(maker, this);
         this.threads = maker.threads(sends -> peers.ifPresent(network -> network.execute(sends)));
         this.forks = new GroupForks(context, maker, this, new ForkedFiles(maker.disk(), counts), peers);
     }
@@ -197,9 +198,10 @@ public final class NodePartitions {
         return isNew;
     }
 
-    /** Completes when the partitions are deployed; {@code known} is that of {@link OpenGroup}. */
+    /** Completes when the new partitions of a generation are deployed; {@code known} is that of {@link OpenGroup}. */
     Future<Void> deploy(PartitionGroup group, Promise<Void> known) {
         List<NodePartition> own = maker.of(group).stream()
+                .skip(group.kept())
                 .map(verticle ->
                         new NodePartition(context, verticle, maker.machine().directory()))
                 .toList();
@@ -207,19 +209,12 @@ public final class NodePartitions {
         Future<Void> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
             all.put(partition.verticle().settings().number(), partition);
-            service.expect(partition.verticle());
+            openings.expect(group, partition);
             deployed = deployed.compose(done -> partition.deploy(host));
         }
-        // In a cluster, the rest of a start needs the format that money has logged.
-        boolean mustOpen =
-                group.equals(config.money()) && config.peers().names().size() > 1;
-        OpenGroup opening = new OpenGroup(own, mustOpen, known, () -> {
-            service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
-            maker.align(group);
-            forks.served(group, own.get(0).verticle());
-        });
         return deployed.onSuccess(done -> {
-            openings.put(group.kind(), opening);
+            openings.put(group, group.numbers().stream().map(all::get).toList(), known);
+            placement.share(group);
             placement.agent().open(group.numbers());
             follow();
         });
@@ -227,7 +222,7 @@ public final class NodePartitions {
 
     /** Removes the partitions of a group that splits. */
     List<NodePartition> take(PartitionGroup group) {
-        openings.remove(group.kind());
+        openings.remove(group);
         return group.numbers().stream()
                 .map(all::remove)
                 .filter(Objects::nonNull)
@@ -244,7 +239,7 @@ public final class NodePartitions {
         HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
         replica.watch().whenBack(() -> maker.align(group));
         partition
-                .start(replica, () -> openings.values().forEach(OpenGroup::look))
+                .start(replica, openings::look)
                 .onSuccess(moved -> forks.delete(number))
                 .onFailure(problem -> LOG.error("the replica of partition {} could not start or end", number, problem));
     }
@@ -254,7 +249,7 @@ public final class NodePartitions {
         ClusterView view = cluster();
         forks.follow(view);
         all.values().forEach(partition -> partition.follow(view));
-        openings.values().forEach(OpenGroup::look);
+        openings.look();
         if (service.isOpen() && !isStopping) {
             config.groups().others().stream().filter(this::isPlaced).forEach(this::foundOnce);
         }
@@ -331,7 +326,8 @@ public final class NodePartitions {
 
     /** The reason why the partitions make this node unready. Any thread. */
     public Optional<String> trouble() {
-        return NodePartition.trouble(List.copyOf(all.values()));
+        return NodePartition.trouble(
+                all.values().stream().filter(one -> !openings.isArriving(one)).toList());
     }
 
     Stream<HostedPartition> replicas() {
@@ -356,10 +352,8 @@ public final class NodePartitions {
         return replicas().mapToLong(replica -> replica.watch().tableBytes()).sum();
     }
 
-    long tableBytes(PartitionGroup group) {
-        return replicas(group.name())
-                .mapToLong(replica -> replica.watch().tableBytes())
-                .sum();
+    LongStream tableBytes(PartitionGroup group) {
+        return replicas(group.name()).mapToLong(replica -> replica.watch().tableBytes());
     }
 
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */

@@ -11,10 +11,13 @@ import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
@@ -24,6 +27,7 @@ public final class NodePlacement {
     private final Optional<PeerNetwork> peers;
     private final Promise<Void> removed = Promise.promise();
 
+    private final Map<GroupKind, MemoryShare> shares = new ConcurrentHashMap<>();
     private volatile IntPredicate isWhole = partition -> true;
     private volatile Optional<PlacementAgent> agent = Optional.empty();
 
@@ -47,7 +51,10 @@ public final class NodePlacement {
 
     /** The number of replicas among which this node divides a group's memory. */
     MemoryShare share(PartitionGroup group) {
-        return new MemoryShare(maker.config().peers().node(), group.numbers(), this::view);
+        return shares.computeIfAbsent(
+                        group.kind(),
+                        kind -> new MemoryShare(maker.config().peers().node(), this::view))
+                .among(group.numbers());
     }
 
     /** Lets moves here wait until {@code test} accepts their partition. Call before the start. */

@@ -49,4 +49,8 @@ final class OpenGroup {
             }
         }
     }
+
+    boolean isOpen() {
+        return isOpen;
+    }
 }

@@ -6,6 +6,7 @@ import io.windlass.edge.listener.Address;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.placement.Placement;
 import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.Groups;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  * Advertises the cluster's nodes to Kafka clients, so that they can fail over.
  *
  * @param partitions this node's partitions
- * @param group the queue's group
+ * @param groups those of the node
  * @param self the name of this node
  * @param addresses finds each node's Kafka protocol address, by name; none on a standalone node
  * @param isReachable whether another node is connected
@@ -30,7 +31,7 @@ import java.util.function.Supplier;
  */
 public record QueueNodes(
         NodePartitions partitions,
-        PartitionGroup group,
+        Groups groups,
         String self,
         Function<Placement, Map<String, Address>> addresses,
         Predicate<String> isReachable,
@@ -40,7 +41,7 @@ public record QueueNodes(
             NodeConfig config, NodePartitions partitions, Optional<PeerNetwork> peers, Supplier<String> cluster) {
         return new QueueNodes(
                 partitions,
-                config.groups().of(GroupKind.QUEUE),
+                config.groups(),
                 config.peers().node(),
                 placement -> addresses(config, placement, peers),
                 name -> peers.map(others -> others.isReachable(name)).orElse(false),
@@ -71,6 +72,7 @@ public record QueueNodes(
             return Optional.empty();
         }
         List<Log> logs = new ArrayList<>();
+        PartitionGroup group = partitions.forks().shown(groups.of(GroupKind.QUEUE));
         for (int partition : group.numbers()) {
             Optional<PartitionVerticle> log = partitions.partition(partition);
             List<String> replicas = log.map(PartitionVerticle::replicas).orElse(List.of(self));
@@ -81,7 +83,7 @@ public record QueueNodes(
                     numbers(replicas, ids),
                     numbers(replicas.stream().filter(byName::containsKey).toList(), ids)));
         }
-        return Optional.of(new Reachable(here, all, logs));
+        return Optional.of(new Reachable(here, all, logs, group.in(0).partitions()));
     }
 
     /**

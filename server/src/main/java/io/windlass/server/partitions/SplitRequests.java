@@ -17,7 +17,6 @@ import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.rule.Command;
-import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionGroup;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +29,9 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         Optional<PartitionGroup> found = maker.config()
                 .groups()
                 .named(name)
-                .filter(group -> group.kind() == GroupKind.MONEY || group.kind() == GroupKind.LIVE);
+                .filter(group -> group.kind().partitions().isPresent());
         if (found.isEmpty()) {
-            return refuse("group", "group must be money or live, and switched on");
+            return refuse("group", "group must be money, live or queue, and switched on");
         }
         PartitionGroup group = found.get();
         if (count == group.partitions()) {
@@ -58,6 +57,9 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         if (partitions.groups().stream().noneMatch(own -> own.kind() == group.kind())) {
             return refuse("group", name + " has no data yet: set groups." + name + ".partitions instead");
         }
+        if (group.isAdding()) {
+            return add(group, isDryRun);
+        }
         return partitions.forks().isForking(group)
                 ? begun(group)
                 : submit(group.first(), SplitDriver.READ_STAGE, answer -> {
@@ -73,13 +75,40 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                 });
     }
 
+    /** Empty logs need no decision: all nodes follow the first one that has them. */
+    private Future<Answer> add(PartitionGroup group, boolean isDryRun) {
+        if (maker.config().queue().backend().isPresent()) {
+            return refuse(
+                    "group", "with queue.backend=kafka the logs of the queue hold no messages: add brokers to Kafka");
+        }
+        if (nodes.isPending(group)) {
+            return later("the queue still adds logs: wait until GET /v1/cluster lists no splits");
+        }
+        PartitionGroup grown = group.in(group.generation() + 1);
+        return check(group, () -> {
+            if (isDryRun) {
+                return Future.succeededFuture(Answer.done(plan(grown)));
+            }
+            partitions.forks().fork(group, grown.generation());
+            return partitions
+                    .forks()
+                    .settled(group)
+                    .compose(done -> maker.config().groups().of(group.kind()).equals(group)
+                            ? later("this node could not store the new logs: see its log, and send the request again")
+                            : nodes.tell(SplitNotice.of(group, SplitNotice.Step.FORKING))
+                                    .compose(told -> begun(group)));
+        });
+    }
+
     private Future<Answer> check(PartitionGroup group, Supplier<Future<Answer>> then) {
         ClusterView view = partitions.cluster();
         if (!view.moves(view.placement()).isEmpty()) {
             return later("replicas are moving: wait until GET /v1/cluster lists no moves");
         }
         return nodes.tell(SplitNotice.of(group, SplitNotice.Step.CHECKING))
-                .compose(why -> why.isEmpty() ? each(group, new InspectSplit(), then) : later(why));
+                .compose(why -> !why.isEmpty()
+                        ? later(why)
+                        : group.isAdding() ? then.get() : each(group, new InspectSplit(), then));
     }
 
     /** A single node has not logged its format, which rules for several partitions wait for. */

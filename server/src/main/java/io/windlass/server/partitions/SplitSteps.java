@@ -12,6 +12,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.placement.PlacedNode;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.config.MemoryBudget;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.PartitionGroup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -102,6 +103,11 @@ final class SplitSteps {
                 .isPresent();
     }
 
+    /** The partitions that a group has added are not served yet. Any thread. */
+    void begun(PartitionGroup grown) {
+        newest.put(grown.name(), SplitNotice.of(grown.in(grown.generation() - 1), SplitNotice.Step.FORKING));
+    }
+
     /** The children of a group are served. Any thread. */
     void finished(String group) {
         newest.remove(group);
@@ -134,7 +140,7 @@ final class SplitSteps {
         }
         if (notice.step() == SplitNotice.Step.REQUESTED) {
             newest.merge(group.name(), notice, (old, now) -> old.step() == SplitNotice.Step.FAILED ? now : old);
-        } else if (notice.step() != SplitNotice.Step.CHECKING) {
+        } else if (notice.step() != SplitNotice.Step.CHECKING && !group.isAdding()) {
             newest.put(group.name(), notice);
         }
         return switch (notice.step()) {
@@ -165,10 +171,15 @@ final class SplitSteps {
                 .filter(PartitionVerticle::isLocal);
     }
 
-    /** Each child loads all tables of its parent before it drops half of them. */
+    /** Each child loads all tables of its parent before it drops half of them. Added logs shrink the share of the others. */
     private Optional<String> obstacle(PartitionGroup group) {
         MemoryBudget memory = maker.config().memory();
-        long tables = partitions.tableBytes(group);
+        long share = memory.pool(MemoryPart.QUEUE).limit() / (2L * group.partitions());
+        if (group.isAdding() && partitions.tableBytes(group).anyMatch(bytes -> bytes >= share / 3 * 2)) {
+            return Optional.of(
+                    "has a log whose tables would nearly fill its share of " + share + " bytes: raise its heap");
+        }
+        long tables = group.isAdding() ? 0 : partitions.tableBytes(group).sum();
         long free = memory.limit()
                 - memory.pools().values().stream().mapToLong(MemoryPool::used).sum();
         if (free < 2 * tables) {

@@ -6,6 +6,7 @@ import io.windlass.edge.kafkawire.RecordUnpacker;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
@@ -18,13 +19,14 @@ import java.util.Optional;
  * @param batches the memory for decompressing and decoding batches
  * @param spreads whether the partitions of new topics spread over the logs
  */
-public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads) {
+public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boolean spreads, int founded) {
     /** Only a placed cluster spreads topics, because a send for several logs takes longer. */
     static QueueBackend of(NodeConfig config, Vertx vertx) {
         return new QueueBackend(
                 config.queue().backend().map(settings -> new KafkaBackend(vertx, settings)),
                 config.memory().pool(MemoryPart.BATCHES),
-                config.peers().placement().replicas() > 0);
+                config.peers().placement().replicas() > 0,
+                config.groups().of(GroupKind.QUEUE).in(0).partitions());
     }
 
     /** Returns {@code features} with this store as the queue's back end. */
@@ -36,7 +38,7 @@ public record QueueBackend(Optional<KafkaBackend> kafka, MemoryPool batches, boo
         if (!(feature instanceof QueueFeature)) {
             return feature;
         }
-        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches), spreads);
+        QueueFeature queue = new QueueFeature(new RecordUnpacker(batches), spreads, founded);
         return kafka.map(queue::backedBy).orElse(queue);
     }
 

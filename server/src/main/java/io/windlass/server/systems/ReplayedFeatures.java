@@ -1,5 +1,7 @@
 package io.windlass.server.systems;
 
+import io.windlass.edge.kafkawire.RecordUnpacker;
+import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.server.config.GroupCounts;
@@ -16,7 +18,10 @@ public final class ReplayedFeatures {
 
     /** Returns the features by partition number; partitions of one group have equal lists. */
     public static SortedMap<Integer, List<Feature<?>>> of(ReadableDisk disk) throws IOException {
-        List<Feature<?>> all = Features.all();
+        QueueFeature queue = new QueueFeature(new RecordUnpacker(), false, GroupCounts.founded(disk, GroupKind.QUEUE));
+        List<Feature<?>> all = Features.all().stream()
+                .<Feature<?>>map(one -> one instanceof QueueFeature ? queue : one)
+                .toList();
         SortedMap<Integer, List<Feature<?>>> partitions = new TreeMap<>();
         for (int number : GroupCounts.partitions(disk)) {
             GroupKind kind = GroupKind.having(number);

@@ -25,9 +25,10 @@ public interface WireNodes {
     record Log(Node leader, List<Integer> replicas, List<Integer> live) {}
 
     /** This node, the nodes that can be reached, and the partitions of the group in order. */
-    record Reachable(Node self, List<Node> all, List<Log> logs) {
+    record Reachable(Node self, List<Node> all, List<Log> logs, int founded) {
         Log log(Route route) {
-            return logs.get(route.partition(logs.size()).orElseThrow());
+            // Any node takes the requests for a log that this one has yet to add.
+            return logs.get(route.partition(founded).orElseThrow() % logs.size());
         }
 
         Node controller() {
@@ -51,6 +52,6 @@ public interface WireNodes {
     default Reachable from(Address here) {
         Node node = new Node(1, here);
         return now().orElseGet(
-                        () -> new Reachable(node, List.of(node), List.of(new Log(node, List.of(1), List.of(1)))));
+                        () -> new Reachable(node, List.of(node), List.of(new Log(node, List.of(1), List.of(1))), 1));
     }
 }

@@ -7,6 +7,8 @@ import io.windlass.features.queue.state.Counter;
 import io.windlass.features.queue.state.SendOutbox;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.CopiesConfirmed;
+import io.windlass.features.queue.topics.CopyRanges;
+import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.TopicsCopied;
 import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.kernel.feature.Causes;
@@ -19,9 +21,10 @@ record QueueCauses(List<Causes.Log<Topics>> group, TransactionCauses transaction
     @Override
     public IntStream missing(Event<Topics> event, int log) {
         if (event instanceof TopicsCopied copied) {
-            int home = copied.cause().home();
-            int last = rows(home).spreads.lastChange();
-            return Causes.unless(copied.cause().changes().stream().allMatch(one -> one.number() <= last), home);
+            return ofHome(copied.cause());
+        }
+        if (event instanceof CopyRanges.RangesCopied copied) {
+            return ofHome(copied.cause().copy());
         }
         if (event instanceof CopiesConfirmed confirmed) {
             int other = confirmed.cause().log();
@@ -44,6 +47,11 @@ record QueueCauses(List<Causes.Log<Topics>> group, TransactionCauses transaction
                     .mapToInt(SendOutbox.Serial::log);
         }
         return transactions.missing(event, log);
+    }
+
+    private IntStream ofHome(CopyTopics copy) {
+        int last = rows(copy.home()).spreads.lastChange();
+        return Causes.unless(copy.changes().stream().allMatch(one -> one.number() <= last), copy.home());
     }
 
     private Topics rows(int log) {

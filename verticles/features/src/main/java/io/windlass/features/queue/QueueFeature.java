@@ -7,14 +7,17 @@ import io.windlass.features.queue.http.QueueGlossary;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.queue.topics.TopicPlans;
+import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.NeededEvents;
@@ -35,7 +38,7 @@ import java.util.function.IntSupplier;
 /** The message queue, served over HTTP and the Kafka protocol. */
 public final class QueueFeature implements QueueDueWork {
     private final Unpacker unpacker;
-    private final boolean spreads;
+    private final Spreading spread;
     private final IntSupplier incarnation;
     private final List<Endpoint<Topics>> endpoints;
 
@@ -50,25 +53,33 @@ public final class QueueFeature implements QueueDueWork {
      * @param spreads whether the partitions of a new topic spread over the logs
      */
     public QueueFeature(Unpacker unpacker, boolean spreads) {
-        this(unpacker, spreads, QueueEndpoints.all(unpacker, spreads), () -> 0);
+        this(unpacker, spreads, Spreading.NONE.founded());
+    }
+
+    /** Creates the feature for a queue that began with {@code founded} logs, and may gain more. */
+    public QueueFeature(Unpacker unpacker, boolean spreads, int founded) {
+        this.unpacker = unpacker;
+        this.spread = Spreading.of(spreads, founded);
+        this.incarnation = () -> 0;
+        this.endpoints = QueueEndpoints.all(unpacker, spread);
     }
 
     private QueueFeature(
-            Unpacker unpacker, boolean spreads, List<Endpoint<Topics>> endpoints, IntSupplier incarnation) {
+            Unpacker unpacker, Spreading spread, List<Endpoint<Topics>> endpoints, IntSupplier incarnation) {
         this.unpacker = unpacker;
-        this.spreads = spreads;
+        this.spread = spread;
         this.incarnation = incarnation;
         this.endpoints = endpoints;
     }
 
     /** The same endpoints over the topics of a Kafka cluster. */
     public QueueFeature backedBy(RemoteBroker kafka) {
-        return new QueueFeature(unpacker, false, RemoteEndpoints.of(kafka, endpoints), incarnation);
+        return new QueueFeature(unpacker, spread, RemoteEndpoints.of(kafka, spread, endpoints), incarnation);
     }
 
     @Override
     public QueueFeature in(IntSupplier cluster) {
-        return new QueueFeature(unpacker, spreads, endpoints, cluster);
+        return new QueueFeature(unpacker, spread, endpoints, cluster);
     }
 
     @Override
@@ -140,12 +151,17 @@ public final class QueueFeature implements QueueDueWork {
 
     @Override
     public Optional<Broker<Topics>> broker(SharedTable.Source tables) {
-        return Optional.of(new KafkaBroker(unpacker, tables, spreads));
+        return Optional.of(new KafkaBroker(unpacker, tables, spread));
     }
 
     @Override
     public Optional<LogJob<Topics>> dueJob(Topics committed, Deadlines deadlines) {
         return DueCompactions.find(committed, unpacker, deadlines);
+    }
+
+    @Override
+    public Causes<Topics> causes(List<Causes.Log<Topics>> group) {
+        return new QueueCauses(group, new TransactionCauses(group, spread.founded(group.size())));
     }
 
     @Override

@@ -40,12 +40,14 @@ import io.windlass.features.queue.groups.Taken;
 import io.windlass.features.queue.outbox.OutboxCommand;
 import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.AddLogs;
 import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.features.queue.topics.ConfigureTopic;
 import io.windlass.features.queue.topics.ConfirmCopies;
 import io.windlass.features.queue.topics.CopiesConfirmed;
+import io.windlass.features.queue.topics.CopyRanges;
 import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.Deliver;
@@ -127,6 +129,8 @@ final class QueueMessages {
             NoteKeys.class,
             CopyTopics.class,
             ConfirmCopies.class,
+            AddLogs.class,
+            CopyRanges.class,
             Compact.class,
             AppendFragment.class,
             ForgetFragments.class,
@@ -173,6 +177,8 @@ final class QueueMessages {
             MemberReplaced.class,
             TopicsCopied.class,
             CopiesConfirmed.class,
+            AddLogs.LogsAdded.class,
+            CopyRanges.RangesCopied.class,
             Compacted.class,
             AppendFragment.FragmentAppended.class,
             ForgetFragments.FragmentsForgotten.class,

@@ -13,6 +13,7 @@ import io.windlass.features.queue.batch.EmptyBatches;
 import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -60,7 +61,7 @@ public final class KafkaUser {
                         return type.cast(queue.partitions().get(0).shared());
                     }
                 },
-                true);
+                Spreading.of(true, logs));
     }
 
     /** Creates or changes a topic; {@code config} has names and values. */

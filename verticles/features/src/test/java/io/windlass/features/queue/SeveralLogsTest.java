@@ -9,6 +9,7 @@ import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
@@ -152,7 +153,7 @@ class SeveralLogsTest {
     private static String nameIn(int log) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "name" + i)
-                .filter(name -> new Logs(0, 3).of(name) == log)
+                .filter(name -> new Logs(0, 3, Spreading.NONE).of(name) == log)
                 .findFirst()
                 .orElseThrow();
     }

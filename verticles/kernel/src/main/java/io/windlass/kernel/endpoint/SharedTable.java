@@ -34,4 +34,9 @@ public interface SharedTable {
     default boolean needsAllPartitions() {
         return true;
     }
+
+    /** The number of partitions that a node has to serve before it may use the table, if its group gains some. */
+    default int partitions() {
+        return 0;
+    }
 }

@@ -97,14 +97,25 @@ public final class ClusterView {
 
     /** The newest generation that any node knows of the group with this first partition. */
     public int generation(int first) {
-        return Stream.concat(
-                        placement.partitions().keySet().stream(),
-                        reports.values().stream().flatMap(report -> report.held().stream()))
-                .filter(partition ->
+        return known().filter(partition ->
                         Lineage.root(partition) - Lineage.index(Lineage.root(partition)) == Lineage.root(first))
                 .mapToInt(Lineage::generation)
                 .max()
                 .orElse(0);
+    }
+
+    /** The number of partitions that any node knows of the group with this first one, if it adds partitions. */
+    public int count(int first) {
+        return known().filter(partition -> partition - Lineage.index(partition) == first)
+                .mapToInt(partition -> Lineage.index(partition) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<Integer> known() {
+        return Stream.concat(
+                placement.partitions().keySet().stream(),
+                reports.values().stream().flatMap(one -> one.held().stream()));
     }
 
     /** Whether a node has switched the group of a partition off, so that it cannot move. */

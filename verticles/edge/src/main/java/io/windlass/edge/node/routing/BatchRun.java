@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param feature the feature that owns the commands
  * @param partitions the partitions of its group
  */
-record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwarding forwarding) {
+record BatchRun<S>(Feature<S> feature, HostedGroup group, Forwarding forwarding) {
     /** The items that have a plan, by index. Plans run only in a group of several partitions. */
     private static <S> SortedMap<Integer, Verb.Intent<S>> planned(List<Read<Verb.Intent<S>>> intents, int partitions) {
         SortedMap<Integer, Verb.Intent<S>> planned = new TreeMap<>();
@@ -45,14 +45,16 @@ record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwa
             Submissions submissions,
             Mailbox<Runnable> home,
             Consumer<List<Reply>> onReplies) {
-        SortedMap<Integer, Verb.Intent<S>> planned = planned(intents, partitions.size());
+        SortedMap<Integer, Verb.Intent<S>> planned = planned(intents, group.founded());
         if (planned.isEmpty()) {
             submit(intents, home, onReplies);
             return;
         }
         Map<Integer, Reply> refused = new HashMap<>();
         Plan<S> plan = feature.beforeBatch(
-                planned, partitions.get(0).settings().number(), (answer, item) -> refused.put(item, Reply.of(answer)));
+                planned,
+                group.partitions().get(0).settings().number(),
+                (answer, item) -> refused.put(item, Reply.of(answer)));
         Consumer<List<Reply>> merge = replies -> {
             Iterator<Reply> rest = replies.iterator();
             onReplies.accept(IntStream.range(0, intents.size())
@@ -77,21 +79,24 @@ record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwa
 
     /** Submits the commands; {@code onReplies} is called on the caller's loop. */
     private void submit(List<Read<Verb.Intent<S>>> intents, Mailbox<Runnable> home, Consumer<List<Reply>> onReplies) {
-        SplitByPartition<Verb.Intent<S>> shares = new SplitByPartition<>(partitions.size(), intents.size());
-        int first = partitions.get(0).settings().number();
-        intents.forEach(read -> shares.add(read.then(one -> Read.good(one.in(partitions.size(), first)))));
+        SplitByPartition<Verb.Intent<S>> shares = new SplitByPartition<>(group, intents.size());
+        int first = group.partitions().get(0).settings().number();
+        intents.forEach(read -> shares.add(read.then(one -> Read.good(one.in(group.founded(), first)))));
         shares.send(home, share -> send(share, home), onReplies);
     }
 
     private void send(SplitByPartition.Share<Verb.Intent<S>> share, Mailbox<Runnable> home) {
         List<Command<S>> list = new ArrayList<>(share.items().size());
         for (Verb.Intent<S> intent : share.items()) {
-            Invariant.hold(intent.route().target() == Route.Target.IDS, "a command of a batch goes where its ids live");
+            Invariant.hold(
+                    intent.route().target() == Route.Target.IDS
+                            || intent.route().target() == Route.Target.INDEX,
+                    "a command of a batch goes where its ids or its index say");
             list.add(intent.command());
         }
         ListedCommands<S> commands = new ListedCommands<>(feature, forwarding.codecs(), list);
         Runnable onDone = () -> share.onReplies().accept(commands.replies());
-        PartitionVerticle partition = partitions.get(share.partition());
+        PartitionVerticle partition = group.partitions().get(share.partition());
         new CommandDelivery(partition, forwarding.peers(), commands, home, onDone).start();
     }
 }

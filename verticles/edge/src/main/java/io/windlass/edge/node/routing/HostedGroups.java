@@ -2,6 +2,7 @@ package io.windlass.edge.node.routing;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Route;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ final class HostedGroups {
     private final Vertx vertx;
     private final List<PartitionVerticle> expected = new CopyOnWriteArrayList<>();
     private final Set<Early> waiting = new LinkedHashSet<>();
+    private final Map<String, Integer> needed = new ConcurrentHashMap<>();
     private volatile Map<String, HostedGroup> groups = Map.of();
     private volatile Set<String> held = Set.of();
     private volatile GroupFounder founder = group -> {};
@@ -50,12 +53,39 @@ final class HostedGroups {
         founder = newFounder;
     }
 
+    /** Partitions that begin with those of the hosted group are added to it. */
     synchronized void host(String group, List<PartitionVerticle> partitions) {
         Map<String, HostedGroup> more = new HashMap<>(groups);
-        more.put(group, HostedGroup.of(partitions));
+        HostedGroup before = groups.getOrDefault(group, HostedGroup.NONE);
+        boolean isGrown = before.partitions().contains(partitions.get(0));
+        more.put(group, HostedGroup.of(partitions, isGrown ? before.founded() : partitions.size()));
         groups = Map.copyOf(more);
         expected.removeIf(PartitionVerticle::hasEnded);
-        release(group);
+        if (partitions.size() >= needed(group)) {
+            release(group);
+        }
+    }
+
+    /** Holds the group of a partition until it has {@code count} partitions here. */
+    synchronized void require(int partition, int count) {
+        expected.stream()
+                .map(PartitionVerticle::settings)
+                .filter(one -> one.number() == partition)
+                .map(PartitionSettings::group)
+                .forEach(group -> {
+                    needed.merge(group, count, Math::max);
+                    if (groups.getOrDefault(group, HostedGroup.NONE)
+                                    .partitions()
+                                    .size()
+                            < count) {
+                        hold(group);
+                    }
+                });
+    }
+
+    /** The number of partitions that a group is known to use; 0 unless it has gained some. */
+    int needed(String group) {
+        return needed.getOrDefault(group, 0);
     }
 
     /** Lets new requests to a group wait until {@link #release}, or until it is hosted again. */
@@ -125,9 +155,9 @@ final class HostedGroups {
 
     /** The partition of a route; empty if its ids live in several. */
     Optional<PartitionVerticle> find(Feature<?> feature, Route route) {
-        List<PartitionVerticle> partitions = of(feature);
-        OptionalInt index = route.partition(partitions.size());
-        return index.isPresent() ? Optional.of(partitions.get(index.getAsInt())) : Optional.empty();
+        HostedGroup group = home(feature);
+        OptionalInt index = group.index(route);
+        return index.isPresent() ? Optional.of(group.partitions().get(index.getAsInt())) : Optional.empty();
     }
 
     /**

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /** The entry point to a node's partitions: routes each request and returns its reply. */
 public final class NodeService implements Service, RunService {
     private final Vertx vertx;
-    private final SharedTables sharedTables = new SharedTables();
+    private final SharedTables sharedTables;
     private final ReplyMailboxes callers = new ReplyMailboxes();
     private volatile Forwarding forwarding = Forwarding.none(callers);
     private final HostedGroups groups;
@@ -42,6 +42,7 @@ public final class NodeService implements Service, RunService {
     public NodeService(Vertx vertx) {
         this.vertx = vertx;
         this.groups = new HostedGroups(vertx);
+        this.sharedTables = new SharedTables(groups);
         this.relays = new Relays(groups);
         this.questions = new Questions(vertx, groups, callers, relays::relay);
         this.messengers = new Messengers(groups, () -> forwarding);
@@ -261,8 +262,8 @@ public final class NodeService implements Service, RunService {
             admission.leave(count);
             onReplies.accept(replies);
         });
-        way.attempt(
-                () -> new BatchRun<>(feature, groups.of(feature), forwarding).start(intents, submissions(), home, way));
+        way.attempt(() ->
+                new BatchRun<>(feature, groups.home(feature), forwarding).start(intents, submissions(), home, way));
     }
 
     /** Returns the reply path for a batch of {@code count} requests. */

@@ -30,6 +30,7 @@ final class PlanRun<S> {
     private final Submissions submissions;
     private final Freshness freshness;
     private final ReplyWay<Reply> onReply;
+    private final HostedGroup group;
     private final List<PartitionVerticle> partitions;
     private final Mailbox<Runnable> home;
     private final Map<Integer, Position> positions = new TreeMap<>();
@@ -51,7 +52,8 @@ final class PlanRun<S> {
             release();
             onReply.accept(reply);
         });
-        this.partitions = submissions.groups().of(feature);
+        this.group = submissions.groups().home(feature);
+        this.partitions = group.partitions();
         this.home = submissions.forwarding().callers().home();
     }
 
@@ -93,7 +95,8 @@ final class PlanRun<S> {
 
     private void submit(Verb.Intent<S> intent, Plan.Pending<S, Answer> step) {
         hasSubmitted = true;
-        if (intent.route().target() == Route.Target.INDEX) {
+        if (intent.route().target() == Route.Target.INDEX
+                && group.index(intent.route()).isPresent()) {
             submissions
                     .forwarding()
                     .deliver(
@@ -145,20 +148,31 @@ final class PlanRun<S> {
 
     /** A later read may go to another replica, which must not be behind the earlier one. */
     private void ask(List<Verb.Inquiry<S>> inquiries, Plan.Pending<S, Answer> step) {
+        if (isBehind()) {
+            resume(step, Unavailable.SPLITTING);
+            return;
+        }
         Optional<SharedWait> wait =
                 inquiries.stream().anyMatch(PlanRun::mayWait) ? Optional.of(new SharedWait()) : Optional.empty();
         Freshness wanted = freshness.after(List.copyOf(positions.values()));
         Map<Integer, Reply> replies = new TreeMap<>();
         for (Verb.Inquiry<S> inquiry : inquiries) {
-            int index = inquiry.route().partition(partitions.size()).orElseThrow();
+            int index = group.index(inquiry.route()).orElseThrow();
             submissions.questions().ask(feature, partitions.get(index), inquiry.question(), wanted, wait, reply -> {
                 wait.ifPresent(SharedWait::end);
                 replies.put(index, reply);
                 if (replies.size() == inquiries.size()) {
-                    answered(List.copyOf(replies.values()), step);
+                    answered(
+                            isBehind() ? List.of(Reply.of(Unavailable.SPLITTING)) : List.copyOf(replies.values()),
+                            step);
                 }
             });
         }
+    }
+
+    /** Whether the group uses more partitions than the plan began with, so that its reads may miss rows. */
+    private boolean isBehind() {
+        return partitions.size() < submissions.groups().needed(feature.group());
     }
 
     private static boolean mayWait(Verb.Inquiry<?> inquiry) {

@@ -30,7 +30,7 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
     <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Freshness freshness, Consumer<Reply> onReply) {
         Optional<PartitionVerticle> partition = groups.find(feature, inquiry.route());
         if (partition.isEmpty()) {
-            onReply.accept(NodeReplies.across());
+            onReply.accept(HostedGroup.unrouted(inquiry.route()));
             return;
         }
         ask(feature, partition.get(), inquiry.question(), freshness, Optional.empty(), onReply);
@@ -123,14 +123,14 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
             List<Read<Verb.Inquiry<S>>> inquiries,
             Freshness freshness,
             Consumer<List<Reply>> onReplies) {
-        List<PartitionVerticle> all = groups.of(feature);
-        SplitByPartition<Verb.Inquiry<S>> shares = new SplitByPartition<>(all.size(), inquiries.size());
+        HostedGroup group = groups.home(feature);
+        SplitByPartition<Verb.Inquiry<S>> shares = new SplitByPartition<>(group, inquiries.size());
         inquiries.forEach(shares::add);
         shares.send(
                 callers.home(),
                 share -> askAll(
                         feature,
-                        all.get(share.partition()),
+                        group.partitions().get(share.partition()),
                         share.items().stream().map(Verb.Inquiry::question).toList(),
                         freshness,
                         Optional.empty(),

@@ -10,8 +10,10 @@ import io.windlass.kernel.feature.Uploads;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.PageRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +24,7 @@ import java.util.function.IntFunction;
 public final class Relays implements Uploads {
     private final HostedGroups groups;
     private final Map<String, Future<Void>> hosting = new ConcurrentHashMap<>();
+    private final Map<String, List<PartitionVerticle>> given = new ConcurrentHashMap<>();
     private final List<Consumer<String>> onSplit = new CopyOnWriteArrayList<>();
     private volatile Optional<Relay> relay = Optional.empty();
 
@@ -43,14 +46,17 @@ public final class Relays implements Uploads {
 
     /** Hosts a group as soon as this node has the shared tables of its lowest partition. */
     void host(String group, List<PartitionVerticle> partitions, Consumer<PartitionVerticle> onHosted) {
-        partitions.forEach(
+        List<PartitionVerticle> fresh = new ArrayList<>(partitions);
+        fresh.removeAll(Objects.requireNonNullElse(given.put(group, partitions), List.of()));
+        fresh.forEach(
                 partition -> partition.onLocalChange(() -> partition.watches().departed()));
-        List<Future<Void>> tables = partitions.stream().map(this::follow).toList();
-        hosting.put(group, tables.get(0).map(known -> {
+        List<Future<Void>> tables = fresh.stream().map(this::follow).toList();
+        Future<Void> lowest = fresh.size() < partitions.size() ? hosting.get(group) : tables.get(0);
+        hosting.put(group, lowest.map(known -> {
             boolean isSplit =
                     groups.all().stream().anyMatch(one -> one.settings().group().equals(group));
             groups.host(group, partitions);
-            partitions.forEach(onHosted);
+            fresh.forEach(onHosted);
             if (isSplit) {
                 onSplit.forEach(listener -> listener.accept(group));
             }

@@ -26,6 +26,11 @@ final class SharedTables {
     private final Map<Class<?>, SharedTable> newest = new ConcurrentHashMap<>();
     private final Map<Integer, Set<Runnable>> waiting = new HashMap<>();
     private final Set<Integer> ended = new HashSet<>();
+    private final HostedGroups groups;
+
+    SharedTables(HostedGroups groups) {
+        this.groups = groups;
+    }
 
     /**
      * Records a committed table version. Older versions, which a restarting partition reports while
@@ -34,6 +39,9 @@ final class SharedTables {
     synchronized void published(int partition, SharedTable table) {
         if (ended.contains(partition)) {
             return;
+        }
+        if (table.partitions() > 0) {
+            groups.require(partition, table.partitions());
         }
         long before = version(partition);
         Map<Integer, SharedTable> versions =

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param <T> the request type
  */
 final class SplitByPartition<T extends Verb.Routed<?>> {
-    private final int partitions;
+    private final HostedGroup group;
     private final List<T> requests;
     private final Reply[] replies;
     private final IndexesByPartition indexes;
@@ -34,11 +34,11 @@ final class SplitByPartition<T extends Verb.Routed<?>> {
     record Share<T>(int partition, List<T> items, Consumer<List<Reply>> onReplies) {}
 
     /** Prepares for {@code size} requests over {@code partitions} partitions. */
-    SplitByPartition(int partitions, int size) {
-        this.partitions = partitions;
+    SplitByPartition(HostedGroup group, int size) {
+        this.group = group;
         this.requests = new ArrayList<>(Collections.nCopies(size, null));
         this.replies = new Reply[size];
-        this.indexes = new IndexesByPartition(partitions, size);
+        this.indexes = new IndexesByPartition(group.partitions().size(), size);
     }
 
     /** Adds the next request, or records its parse error as its reply. */
@@ -48,9 +48,9 @@ final class SplitByPartition<T extends Verb.Routed<?>> {
             replies[index] = Reply.of(((Read.Bad<T>) read).why());
             return;
         }
-        OptionalInt partition = good.value().route().partition(partitions);
+        OptionalInt partition = group.index(good.value().route());
         if (partition.isEmpty()) {
-            replies[index] = NodeReplies.across();
+            replies[index] = HostedGroup.unrouted(good.value().route());
             return;
         }
         requests.set(index, good.value());

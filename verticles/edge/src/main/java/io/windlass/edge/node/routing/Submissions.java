@@ -47,7 +47,7 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
     private <S> void deliver(Feature<S> feature, Verb.Intent<S> intent, Consumer<Reply> onReply) {
         Optional<PartitionVerticle> partition = groups.find(feature, intent.route());
         if (partition.isEmpty()) {
-            onReply.accept(NodeReplies.across());
+            onReply.accept(HostedGroup.unrouted(intent.route()));
             return;
         }
         Admission admission = groups.home(feature).admission();

@@ -15,6 +15,7 @@ import io.windlass.features.queue.http.TopicRequest;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.ListTopics;
 import io.windlass.kernel.answer.Answer;
@@ -45,9 +46,11 @@ public final class RemoteEndpoints {
     private static final int MIRROR_TENANT = -1;
 
     private final Remote remote;
+    private final Spreading spread;
     private final Endpoint<Topics> embedded;
 
-    private RemoteEndpoints(Remote remote, Endpoint<Topics> embedded) {
+    private RemoteEndpoints(Remote remote, Spreading spread, Endpoint<Topics> embedded) {
+        this.spread = spread;
         this.remote = remote;
         this.embedded = embedded;
     }
@@ -67,9 +70,9 @@ public final class RemoteEndpoints {
         }
     }
 
-    public static List<Endpoint<Topics>> of(RemoteBroker broker, List<Endpoint<Topics>> embedded) {
+    public static List<Endpoint<Topics>> of(RemoteBroker broker, Spreading spread, List<Endpoint<Topics>> embedded) {
         return embedded.stream()
-                .map(one -> new RemoteEndpoints(new Remote(broker), one).replacement())
+                .map(one -> new RemoteEndpoints(new Remote(broker), spread, one).replacement())
                 .toList();
     }
 
@@ -105,8 +108,8 @@ public final class RemoteEndpoints {
                         GroupEndpoints.ExtendRequest.class,
                         (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
             case "POST leave" ->
-                runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.request, in.logs.count()));
-            case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(in.logs.count()));
+                runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.request, in.logs.count(), spread));
+            case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(spread.founded(in.logs.count())));
             case "DELETE messages" ->
                 runs(PurgeRequest.class, (in, purge) -> Plan.done(Remote.unsupported("", "purging")));
             case "POST offsets" ->
@@ -117,11 +120,14 @@ public final class RemoteEndpoints {
             case "DELETE {group}" ->
                 runs(
                         Group.Id.class,
-                        (in, id) -> GroupEndpoints.remove(id, in.request).begin(in.logs.count()));
+                        (in, id) ->
+                                GroupEndpoints.remove(id, in.request, spread).begin(in.logs.count()));
             case "POST redrive" ->
-                runs(LetterEndpoints.RedriveRequest.class, (in, redrive) -> redrive.run(in.logs.count()));
+                runs(LetterEndpoints.RedriveRequest.class, (in, redrive) -> redrive.run(in.logs.count(), spread));
             case "DELETE dead-letters" ->
-                runs(LetterEndpoints.DeleteRequest.class, (in, delete) -> delete.run(in.request, in.logs.count()));
+                runs(
+                        LetterEndpoints.DeleteRequest.class,
+                        (in, delete) -> delete.run(in.request, in.logs.count(), spread));
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");
         };
@@ -140,7 +146,7 @@ public final class RemoteEndpoints {
     private Endpoint<Topics> runs(RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics, Answer>> first) {
         Verb.Single<Topics> verb = (Verb.Single<Topics>) embedded.verb();
         Verb.Reader<Plan<Topics>> reader = mirrored(request -> count -> {
-            Logs logs = new Logs(MIRROR_TENANT, count);
+            Logs logs = new Logs(MIRROR_TENANT, count, spread);
             return first.apply(new Backend(remote, logs, request), request);
         });
         return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));

@@ -7,7 +7,7 @@ import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
@@ -61,7 +61,7 @@ public final class GroupPlans {
             Group.Id group,
             List<String> receipts,
             Function<List<BoundReceipt>, QueueCommand> command,
-            SpreadTopics spread) {
+            Spreading spread) {
         return count -> {
             Map<Integer, QueueCommand> commands = new TreeMap<>();
             new Logs(group.tenant(), count, spread)
@@ -82,7 +82,7 @@ public final class GroupPlans {
 
     /** Sets the offsets that are sound, and tells the others. */
     public static Plan<Topics> commitEach(
-            SetOffsets all, SpreadTopics spread, Consumer<List<ReaderGroups.Refusal>> refusals) {
+            SetOffsets all, Spreading spread, Consumer<List<ReaderGroups.Refusal>> refusals) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
             return check(logs, all.offsets()).then(checked -> {
@@ -127,15 +127,15 @@ public final class GroupPlans {
     }
 
     /** Checks all offsets, so that a wrong one changes nothing, and then sets them. */
-    public static Plan<Topics> commit(SetOffsets all, SpreadTopics spread) {
+    public static Plan<Topics> commit(SetOffsets all, Spreading spread) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
             return check(logs, all.offsets()).then(checked -> commit(logs, all, checked));
         };
     }
 
-    /** Like {@link #commit(SetOffsets, SpreadTopics)}, but refuses an offset that would skip future messages. */
-    public static Plan<Topics> reset(SetOffsets all, SpreadTopics spread) {
+    /** Like {@link #commit(SetOffsets, Spreading)}, but refuses an offset that would skip future messages. */
+    public static Plan<Topics> reset(SetOffsets all, Spreading spread) {
         List<SetOffsets.Offset> latest = all.offsets().stream()
                 .map(one -> new SetOffsets.Offset(one.topic(), one.partition(), SetOffsets.LATEST, ""))
                 .toList();
@@ -192,9 +192,9 @@ public final class GroupPlans {
      * Removes a group from its coordinator, which refuses if it has members, and then from the
      * others.
      */
-    public static Plan<Topics> remove(Group.Id group) {
+    public static Plan<Topics> remove(Group.Id group, Spreading spread) {
         return count -> {
-            Logs logs = new Logs(group.tenant(), count);
+            Logs logs = new Logs(group.tenant(), count, spread);
             return logs.readAll(new FindRemoval(group)).then(removals -> remove(logs.of(group.group()), removals));
         };
     }

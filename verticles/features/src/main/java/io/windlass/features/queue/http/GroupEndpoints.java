@@ -17,7 +17,7 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -64,7 +64,7 @@ public final class GroupEndpoints {
         /** The command for the receipts of one log. */
         QueueCommand command(List<BoundReceipt> part);
 
-        default Plan<Topics> plan(SpreadTopics spread) {
+        default Plan<Topics> plan(Spreading spread) {
             return GroupPlans.settle(group(), receipts(), this::command, spread);
         }
     }
@@ -94,9 +94,9 @@ public final class GroupEndpoints {
 
             @Property(value = "The member id.", example = "m1")
             String member) {
-        public Step<Topics, Answer> run(Request request, int logs) {
+        public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
             return Plan.submit(
-                            Route.at(new Logs(group.tenant(), logs).of(group.group())),
+                            Route.at(new Logs(group.tenant(), logs, spread).of(group.group())),
                             new Leave(group, List.of(member), false))
                     .map(success -> Answer.done(out -> out.text("member", member)))
                     .transform(answer -> GroupCleanup.windUp(
@@ -170,34 +170,38 @@ public final class GroupEndpoints {
         }
     }
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         PollSource source = new LogSource(unpacker);
         return List.of(
                 Endpoints.runs(
                         post(807, "/poll", "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
-                        (read, request) -> Poll.plan(read, source, spread(request), request)),
-                settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class),
+                        (read, request) -> Poll.plan(read, source, spread.in(request::shared), request)),
+                settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class, spread),
                 settles(
                         post(809, "/nack", "Negatively acknowledges messages, so that they are redelivered"),
-                        NackRequest.class),
-                settles(post(831, "/extend", "Restarts the visibility timeout of messages"), ExtendRequest.class),
+                        NackRequest.class,
+                        spread),
+                settles(
+                        post(831, "/extend", "Restarts the visibility timeout of messages"),
+                        ExtendRequest.class,
+                        spread),
                 Endpoints.runs(
                         post(832, "/leave", "Removes a member from a consumer group"),
                         LeaveRequest.class,
                         Result.of(Result.Member.of("member", Shapes.text("m1"))),
-                        (read, request) -> logs -> read.run(request, logs)),
+                        (read, request) -> logs -> read.run(request, logs, spread)),
                 Endpoints.runs(
                         RecordEndpoint.get(833, "/v1/groups", READ, "Lists the consumer groups"),
                         ListGroups.class,
                         RecordEndpoint.result(ListGroups.Page.class),
-                        (read, request) -> read::run),
+                        (read, request) -> logs -> read.run(spread.founded(logs))),
                 Endpoints.runs(
                                 post(810, "/offsets", "Resets the offsets of a consumer group"),
                                 OffsetsRequest.class,
                                 OffsetsSet.RESULT,
-                                (read, request) -> GroupPlans.reset(read.command(), spread(request)))
+                                (read, request) -> GroupPlans.reset(read.command(), spread.in(request::shared)))
                         .withBody(OFFSETS_BYTES_MAX),
                 RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag")
                         .reads(
@@ -210,25 +214,22 @@ public final class GroupEndpoints {
                                 816, GROUP, OPERATE, "Deletes a consumer group without members, with its offsets"),
                         Group.Id.class,
                         Result.of(Result.Member.of("group", Shapes.text("shipping"))),
-                        GroupEndpoints::remove));
+                        (id, request) -> remove(id, request, spread)));
     }
 
     /** Deletes a group with its dead letters. */
-    public static Plan<Topics> remove(Group.Id id, Request request) {
-        return logs -> GroupPlans.remove(id)
+    public static Plan<Topics> remove(Group.Id id, Request request, Spreading spread) {
+        return logs -> GroupPlans.remove(id, spread)
                 .begin(logs)
                 .then(answer -> GroupCleanup.windUp(request, logs, new GroupCleanup.FindObsolete(), answer));
-    }
-
-    private static SpreadTopics spread(Request request) {
-        return SpreadTopics.of(request::shared);
     }
 
     private static RecordEndpoint post(int number, String action, String summary) {
         return RecordEndpoint.post(number, GROUP + action, READ, summary);
     }
 
-    private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type) {
-        return Endpoints.runs(head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread(request)));
+    private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type, Spreading spread) {
+        return Endpoints.runs(
+                head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread.in(request::shared)));
     }
 }

@@ -9,7 +9,7 @@ import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -50,8 +50,9 @@ public final class LetterEndpoints {
 
             @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
             Optional<String> group) {
-        public Step<Topics, Answer> run(int logs) {
-            return new LetterSweep(topic, new FindLetters(this), ids -> new Redrive(topic, reason, ids), "redriven")
+        public Step<Topics, Answer> run(int logs, Spreading spread) {
+            return new LetterSweep(
+                            topic, spread, new FindLetters(this), ids -> new Redrive(topic, reason, ids), "redriven")
                     .run(0, logs, 0);
         }
     }
@@ -69,9 +70,9 @@ public final class LetterEndpoints {
             @Property(value = "Only those with this offset.", example = "1")
             Optional<Long> offset)
             implements Lookup<Topics, Letters> {
-        public Step<Topics, Answer> run(Request request, int logs) {
+        public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
             return request.writes(ReviseQueue.FORMAT)
-                    ? new LetterSweep(topic, this, DeleteLetters::new, "deleted").run(0, logs, 0)
+                    ? new LetterSweep(topic, spread, this, DeleteLetters::new, "deleted").run(0, logs, 0)
                     : Plan.refuse(FormatFeature.TOO_NEW);
         }
 
@@ -87,26 +88,26 @@ public final class LetterEndpoints {
         }
     }
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         return List.of(
-                list(unpacker),
-                redrive(),
+                list(unpacker, spread),
+                redrive(spread),
                 Endpoints.runs(
                         RecordEndpoint.delete(835, PATH, Endpoint.Scope.OPERATE, "Deletes up to 1,000 dead letters"),
                         DeleteRequest.class,
                         Result.of(Result.Member.of("deleted", Shapes.whole(0, 1))),
-                        (read, request) -> logs -> read.run(request, logs)));
+                        (read, request) -> logs -> read.run(request, logs, spread)));
     }
 
-    private static Endpoint<Topics> list(Unpacker unpacker) {
+    private static Endpoint<Topics> list(Unpacker unpacker, Spreading spread) {
         return RecordEndpoint.get(812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic")
                 .reads(
                         ReadLetters.Wanted.class,
                         ReadLetters.Page.class,
-                        (wanted, request) -> new ReadLetters(wanted, unpacker, SpreadTopics.of(request::shared)));
+                        (wanted, request) -> new ReadLetters(wanted, unpacker, spread.in(request::shared)));
     }
 
-    private static Endpoint<Topics> redrive() {
+    private static Endpoint<Topics> redrive(Spreading spread) {
         return Endpoints.runs(
                 RecordEndpoint.post(
                         813,
@@ -115,7 +116,7 @@ public final class LetterEndpoints {
                         "Redrives up to 1,000 dead letters to their consumer groups"),
                 RedriveRequest.class,
                 Redriven.RESULT,
-                (read, request) -> read::run);
+                (read, request) -> logs -> read.run(logs, spread));
     }
 
     record Letters(List<Delivery.Id> ids, boolean isSpread) {}

@@ -2,6 +2,7 @@ package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -54,7 +55,7 @@ public record ListGroups(
     private record Coordinated(ListGroups wanted, int log, int logs) implements RowLookup<Topics, List<Listed>> {
         @Override
         public List<Listed> read(Topics rows, Moment now) {
-            Logs all = new Logs(wanted.tenant, logs);
+            Logs all = new Logs(wanted.tenant, logs, Spreading.NONE);
             return rows.readers
                     .groupsByName
                     .after(wanted.tenant, Optional.empty(), wanted.cursor)

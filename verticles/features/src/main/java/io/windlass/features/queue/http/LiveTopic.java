@@ -2,6 +2,8 @@ package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Range;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
@@ -9,6 +11,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Follower;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -18,18 +21,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Streams a topic's messages to one client, in order within each partition. */
 public final class LiveTopic implements Follower<Topics> {
     private final Wanted wanted;
     private final Unpacker unpacker;
+    private final Supplier<Spreading> spreading;
     private final List<Document> news = new ArrayList<>();
 
     /** The progress in each log with partitions of the topic, by its index. */
     private final Map<Integer, LiveRead.Place> places = new TreeMap<>();
 
-    LiveTopic(Wanted wanted, Unpacker unpacker) {
+    LiveTopic(Wanted wanted, Unpacker unpacker, Supplier<Spreading> spreading) {
+        this.spreading = spreading;
         this.wanted = wanted;
         this.unpacker = unpacker;
     }
@@ -83,8 +90,8 @@ public final class LiveTopic implements Follower<Topics> {
     @Override
     public Plan<Topics> next() {
         return logs -> places.isEmpty()
-                ? FindTopic.required(wanted.topic).then(found -> begin(logs, found.isSpread()))
-                : read();
+                ? FindTopic.required(wanted.topic).then(found -> begin(logs, found))
+                : widen(logs).then(this::read);
     }
 
     @Override
@@ -94,17 +101,16 @@ public final class LiveTopic implements Follower<Topics> {
         return all;
     }
 
-    private Step<Topics, Answer> begin(int logs, boolean isSpread) {
+    private Step<Topics, Answer> begin(int logs, FindTopic.Found topic) {
+        Spreading spread = spreading.get();
         Map<Integer, LiveRead.Start> starts = new TreeMap<>();
-        IntStream shifts = wanted.partition.map(IntStream::of).orElseGet(() -> IntStream.range(0, logs));
-        shifts.forEach(shift -> starts.put(
-                wanted.topic
-                        .route()
-                        .shifted(isSpread ? shift : 0)
-                        .partition(logs)
-                        .orElseThrow(),
-                new LiveRead.Start(wanted)));
-        return Plan.readEach(starts).then(found -> {
+        Stream<Route> routes = wanted.partition
+                .map(one -> Stream.of(spread.route(wanted.topic, topic.ranges(), one)))
+                .orElseGet(() -> IntStream.range(0, Math.max(spread.founded(logs), Range.logs(topic.ranges())))
+                        .mapToObj(Route::at));
+        routes.forEach(route -> starts.put(
+                spread.index(topic.isSpread() ? route : wanted.topic.route(), logs), new LiveRead.Start(wanted)));
+        return FindTopic.whenCopied(wanted.topic, () -> Plan.readEach(starts)).then(found -> {
             places.putAll(found);
             Map<Integer, Long> offsets = new TreeMap<>();
             found.values().forEach(place -> offsets.putAll(place.offsets()));
@@ -115,6 +121,17 @@ public final class LiveTopic implements Follower<Topics> {
                             .toList()));
             return read();
         });
+    }
+
+    /** Takes in the logs of further ranges, from their beginning. One that lacks the topic is asked again next time. */
+    private Step<Topics, Answer> widen(int logs) {
+        int all = wanted.partition.isPresent()
+                ? 0
+                : Math.min(logs, Range.logs(spreading.get().topics().ranges(wanted.topic)));
+        LiveRead.Start start = new LiveRead.Start(new Wanted(wanted.topic, Optional.empty(), Optional.of("earliest")));
+        Map<Integer, LiveRead.Start> starts = new TreeMap<>();
+        IntStream.range(0, all).filter(log -> !places.containsKey(log)).forEach(log -> starts.put(log, start));
+        return Plan.readEach(starts).then(found -> Logs.tell(places::putAll, found), refusal -> Plan.done(Plan.OK));
     }
 
     private Step<Topics, Answer> read() {

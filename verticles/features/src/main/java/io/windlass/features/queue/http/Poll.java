@@ -14,7 +14,7 @@ import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.membership.Sharing;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
@@ -98,7 +98,7 @@ public final class Poll {
         this.endNanos = nowNanos + request.waitNanos();
     }
 
-    public static Plan<Topics> plan(PollRequest request, PollSource source, SpreadTopics spread, Request client) {
+    public static Plan<Topics> plan(PollRequest request, PollSource source, Spreading spread, Request client) {
         return count -> new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
     }
 

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.FindTopic;
@@ -39,7 +39,7 @@ public record PurgeRequest(
             @Property(value = "The start offset: the oldest retained one.", example = "18")
             long startOffset) {}
 
-    Plan<Topics> plan(SpreadTopics spread) {
+    Plan<Topics> plan(Spreading spread) {
         if (before.isPresent() && partition.isEmpty()) {
             return count -> Plan.done(new Malformed(FieldType.INVALID_FIELD, "before", "before needs a partition"));
         }
@@ -51,7 +51,7 @@ public record PurgeRequest(
                 .map(starts -> Answer.done(new Purged(starts)));
     }
 
-    private Step<Topics, Start> purge(int number, SpreadTopics spread) {
+    private Step<Topics, Start> purge(int number, Spreading spread) {
         boolean isFirst = number == partition.orElse(0);
         return new DeleteMessages(topic, number, before.orElse(DeleteMessages.ALL), before.isEmpty(), Optional.empty())
                 .run(spread)

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
@@ -10,11 +11,11 @@ import java.util.stream.Stream;
 public final class QueueEndpoints {
     private QueueEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker, boolean spreads) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         return Stream.of(
-                        TopicEndpoints.all(unpacker, spreads),
-                        GroupEndpoints.all(unpacker),
-                        LetterEndpoints.all(unpacker))
+                        TopicEndpoints.all(unpacker, spread),
+                        GroupEndpoints.all(unpacker, spread),
+                        LetterEndpoints.all(unpacker, spread))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -4,8 +4,10 @@ import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Range;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -25,6 +27,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -37,12 +40,12 @@ public final class ReadLetters implements Plan<Topics> {
 
     private final Wanted wanted;
     private final Unpacker unpacker;
-    private final SpreadTopics spread;
+    private final Spreading spread;
     private final boolean isSpread;
     private final long cursor;
     private final List<Told> messages = new ArrayList<>();
 
-    ReadLetters(Wanted wanted, Unpacker unpacker, SpreadTopics spread) {
+    ReadLetters(Wanted wanted, Unpacker unpacker, Spreading spread) {
         this.wanted = wanted;
         this.unpacker = unpacker;
         this.spread = spread;
@@ -116,15 +119,21 @@ public final class ReadLetters implements Plan<Topics> {
 
     @Override
     public Step<Topics, Answer> begin(int partitions) {
+        int home = Range.wasWhole(spread.topics().ranges(wanted.topic))
+                ? spread.index(wanted.topic.route(), partitions)
+                : 0;
+        // A topic that began in one log reads that one first, so that its cursors from before go on.
+        IntUnaryOperator logAt = place -> place == 0 ? home : place == home ? 0 : place;
         return read(
                 IntStream.range(0, partitions)
-                        .filter(log -> spread.mayBeIn(wanted.topic, log, partitions))
-                        .filter(log -> !isSpread || log >= cursor >>> NUMBER_BITS)
+                        .filter(place -> spread.mayBeIn(wanted.topic, logAt.applyAsInt(place), partitions))
+                        .filter(place -> !isSpread || place >= cursor >>> NUMBER_BITS)
                         .iterator(),
+                logAt,
                 Optional.empty());
     }
 
-    private Step<Topics, Answer> read(Iterator<Integer> logs, Optional<String> next) {
+    private Step<Topics, Answer> read(Iterator<Integer> logs, IntUnaryOperator logAt, Optional<String> next) {
         if (next.isPresent() || !logs.hasNext()) {
             return Plan.done(Answer.done(new Page(messages, next)));
         }
@@ -137,10 +146,11 @@ public final class ReadLetters implements Plan<Topics> {
                 unpacker,
                 Math.max(0, cursor - base),
                 isFull ? 0 : wanted.limit - messages.size());
-        return Plan.read(Route.at(index), look).then(part -> {
-            messages.addAll(part.messages);
-            return read(logs, part.last.map(number -> Long.toString(base + number)));
-        });
+        return FindTopic.whenCopied(wanted.topic, () -> Plan.read(Route.at(logAt.applyAsInt(index)), look))
+                .then(part -> {
+                    messages.addAll(part.messages);
+                    return read(logs, logAt, part.last.map(number -> Long.toString(base + number)));
+                });
     }
 
     /** The dead letters of one log; {@code last} is the number after which it has more. */

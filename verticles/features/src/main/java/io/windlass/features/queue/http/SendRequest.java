@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
 import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.Send;
@@ -43,14 +44,14 @@ public record SendRequest(
     }
 
     /** Looks up the partition count, which is needed to place keys, and then sends. */
-    static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request) {
+    static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request, Spreading spread) {
         SendRequest given = form.read(request);
         SendRequest read =
                 request.find(TopicEndpoints.KEY).map(given::identified).orElse(given);
 
         return read.contents(request.timeNanos())
-                .then(contents -> Read.good(
-                        logs -> FindTopic.required(read.topic).then(found -> read.send(found, contents, request))));
+                .then(contents -> Read.good(logs ->
+                        FindTopic.required(read.topic).then(found -> read.send(found, contents, request, spread))));
     }
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
@@ -68,12 +69,14 @@ public record SendRequest(
         return Read.good(contents);
     }
 
-    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, Request request) {
+    private Step<Topics, Answer> send(
+            FindTopic.Found found, List<KeyedValue> contents, Request request, Spreading spread) {
         long nowNanos = request.timeNanos();
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
             // A plan of its own, so that the reply has only the positions of its logs.
-            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos, request.writes(ReviseQueue.FORMAT));
+            Plan<Topics> plan =
+                    new SpreadSend(this, contents, found, spread, nowNanos, request.writes(ReviseQueue.FORMAT));
             return Plan.submit(new Verb.Intent<>(
                     topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan)));
         }

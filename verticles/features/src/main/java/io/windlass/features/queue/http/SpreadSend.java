@@ -5,7 +5,9 @@ import io.windlass.features.queue.outbox.AtomicSend;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.topics.ClaimMessageIds;
+import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -27,7 +29,13 @@ import java.util.stream.IntStream;
  * <p>A log knows only its own message ids. A message whose id any log knows goes there, and one
  * without a key goes where its id leads, so a retry meets the first attempt.
  */
-record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions, long nowNanos, boolean isRevised)
+record SpreadSend(
+        SendRequest request,
+        List<KeyedValue> contents,
+        FindTopic.Found found,
+        Spreading spread,
+        long nowNanos,
+        boolean isRevised)
         implements Plan<Topics> {
     private static final Unavailable BEHIND = new Unavailable(
             Unavailable.Reason.REPLICA_BEHIND,
@@ -35,15 +43,14 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
 
     @Override
     public Step<Topics, Answer> begin(int logs) {
-        if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions)) {
-            return Plan.done(Send.noPartition(partitions));
+        if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions())) {
+            return Plan.done(Send.noPartition(partitions()));
         }
         List<Id128> ids =
                 request.messages().stream().flatMap(one -> one.id().stream()).toList();
         return ids.isEmpty()
                 ? send(logs, List.of())
-                : new Logs(request.topic().tenant(), logs)
-                        .readAll(new Send.FindIds(request.topic(), ids, nowNanos))
+                : Plan.readAll(logs, new Send.FindIds(request.topic(), ids, nowNanos))
                         .then(known -> send(logs, known));
     }
 
@@ -53,8 +60,8 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         List<Integer> chosen = IntStream.range(0, contents.size())
                 .mapToObj(index -> partitionOf(index, byId))
                 .toList();
-        IntUnaryOperator logOf = partition ->
-                request.topic().route().shifted(partition).partition(logs).orElseThrow();
+        IntUnaryOperator logOf =
+                partition -> spread.index(spread.route(request.topic(), found.ranges(), partition), logs);
         Map<Integer, List<Send.Part>> byLog = new LinkedHashMap<>();
         for (Send.Part part : request.parts(contents, chosen::get)) {
             byLog.computeIfAbsent(logOf.applyAsInt(part.partition()), none -> new ArrayList<>())
@@ -62,7 +69,7 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         }
         List<Map.Entry<Integer, Send>> sends = new ArrayList<>();
         byLog.forEach((log, parts) -> sends.add(Map.entry(log, new Send(request.topic(), parts))));
-        AtomicSend atomic = new AtomicSend(logs, partitions, sends, results -> {
+        AtomicSend atomic = new AtomicSend(spread.founded(logs), partitions(), sends, results -> {
             List<Document> all = Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
             return Answer.done(out -> out.list("results", all));
         });
@@ -72,7 +79,7 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         known.forEach(ids -> byId.keySet().removeAll(ids.keySet()));
         return awaitEarlier(logs, List.copyOf(byLog.keySet()))
                 .then(() -> claim(byId))
-                .then(atomic::begin);
+                .then(() -> FindTopic.whenCopied(request.topic(), atomic::begin));
     }
 
     /** Waits for the parcels that failed requests have left for these logs, if the messages have an order to keep. */
@@ -104,7 +111,11 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         KeyedValue content = contents.get(index);
         return message.id()
                 .map(id -> byId.computeIfAbsent(
-                        id, fresh -> message.partitionOf(content, partitions, fresh.high() ^ fresh.low())))
-                .orElseGet(() -> message.partitionOf(content, partitions, nowNanos));
+                        id, fresh -> message.partitionOf(content, partitions(), fresh.high() ^ fresh.low())))
+                .orElseGet(() -> message.partitionOf(content, partitions(), nowNanos));
+    }
+
+    private int partitions() {
+        return found.topic().terms().partitions();
     }
 }

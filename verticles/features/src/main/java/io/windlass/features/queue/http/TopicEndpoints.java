@@ -6,7 +6,7 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 import static io.windlass.kernel.record.RecordEndpoint.get;
 
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.ConfiguredTopic;
 import io.windlass.features.queue.topics.ListTopics;
@@ -44,9 +44,9 @@ public final class TopicEndpoints {
 
     private TopicEndpoints() {}
 
-    public static List<Endpoint<Topics>> all(Unpacker unpacker, boolean spreads) {
+    public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         return List.of(
-                change(spreads),
+                change(spread),
                 get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, ConfiguredTopic.class),
                 get(803, ALL_PATH, READ, "Lists the topics")
                         .reads(ListTopics.class, ListTopics.Page.class, ListTopics::plan),
@@ -55,19 +55,19 @@ public final class TopicEndpoints {
                         .reads(
                                 ShowPartitions.class,
                                 ShowPartitions.Told.class,
-                                (show, request) -> logs -> show.read(logs, SpreadTopics.of(request::shared))),
+                                (show, request) -> logs -> show.read(logs, spread.in(request::shared))),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 830, TOPIC + "/messages", OPERATE, "Deletes messages, and keeps the topic"),
                         PurgeRequest.class,
                         RecordEndpoint.result(PurgeRequest.Purged.class),
-                        (purge, request) -> purge.plan(SpreadTopics.of(request::shared))),
-                send(),
-                read(unpacker),
-                live(unpacker));
+                        (purge, request) -> purge.plan(spread.in(request::shared))),
+                send(spread),
+                read(unpacker, spread),
+                live(unpacker, spread));
     }
 
-    private static Endpoint<Topics> change(boolean spreads) {
+    private static Endpoint<Topics> change(Spreading spread) {
         RecordRequest<TopicRequest> form = RecordRequest.of(TopicRequest.class, Endpoint.Method.PUT, TOPIC);
         return new Endpoint<>(
                 801,
@@ -81,7 +81,7 @@ public final class TopicEndpoints {
                         RecordEndpoint.result(ConfiguredTopic.class),
                         List.of(Success.DONE, Success.CREATED),
                         request -> Read.good(TopicPlans.change(
-                                TopicRequest.change(form, request), spreads, request.find(Preconditions.IF_MATCH)))));
+                                TopicRequest.change(form, request), spread, request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> remove() {
@@ -100,16 +100,16 @@ public final class TopicEndpoints {
                                 TopicPlans.remove(form.read(request), request.find(Preconditions.IF_MATCH)))));
     }
 
-    private static Endpoint<Topics> send() {
+    private static Endpoint<Topics> send(Spreading spread) {
         Endpoint<Topics> send = RecordEndpoint.post(805, TOPIC + "/messages", WRITE, "Sends messages")
                 .<Topics, SendRequest>serves(
                         SendRequest.class,
-                        form -> new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
+                        form -> new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request, spread)))
                 .withBody(BODY_BYTES_MAX);
         return send.with(Stream.concat(send.fields().stream(), Stream.of(KEY)).toList(), Optional.of(KEY), send.verb());
     }
 
-    private static Endpoint<Topics> read(Unpacker unpacker) {
+    private static Endpoint<Topics> read(Unpacker unpacker, Spreading spread) {
         return RecordEndpoint.get(
                         806,
                         TOPIC + "/partitions/{partition}/messages",
@@ -120,12 +120,12 @@ public final class TopicEndpoints {
                         form -> new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
                             ReadRequest wanted = form.read(request);
                             return Read.good(new Verb.Inquiry<>(
-                                    SpreadTopics.of(request::shared).route(wanted.topic(), wanted.partition()),
+                                    spread.in(request::shared).route(wanted.topic(), wanted.partition()),
                                     new ReadPartition(wanted, unpacker)));
                         }));
     }
 
-    private static Endpoint<Topics> live(Unpacker unpacker) {
+    private static Endpoint<Topics> live(Unpacker unpacker, Spreading spread) {
         return RecordEndpoint.get(814, TOPIC + "/live", READ, "Streams the messages of a topic as they arrive")
                 .serves(
                         LiveTopic.Wanted.class,
@@ -133,6 +133,8 @@ public final class TopicEndpoints {
                                 List.of(
                                         RecordEndpoint.result(LiveTopic.Begin.class),
                                         RecordEndpoint.result(LiveTopic.Come.class)),
-                                request -> Read.good(new LiveTopic(form.read(request), unpacker).watching())));
+                                request -> Read.good(
+                                        new LiveTopic(form.read(request), unpacker, () -> spread.in(request::shared))
+                                                .watching())));
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.AppendFragment;
 import io.windlass.features.queue.topics.NumberProducer;
@@ -31,12 +32,12 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     private final Unpacker unpacker;
 
     public KafkaBroker(Unpacker unpacker, SharedTable.Source tables) {
-        this(unpacker, tables, false);
+        this(unpacker, tables, Spreading.NONE);
     }
 
     /** Creates the broker; {@code spreads} tells whether new topics spread over the logs. */
-    public KafkaBroker(Unpacker unpacker, SharedTable.Source tables, boolean spreads) {
-        super(tables, spreads);
+    public KafkaBroker(Unpacker unpacker, SharedTable.Source tables, Spreading spreading) {
+        super(tables, spreading);
         this.unpacker = unpacker;
     }
 

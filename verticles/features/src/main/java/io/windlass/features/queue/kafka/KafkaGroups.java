@@ -14,7 +14,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.GroupMember;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -42,13 +42,15 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final SharedTable.Source tables;
+    private final Spreading spreading;
 
-    KafkaGroups(SharedTable.Source tables) {
+    KafkaGroups(SharedTable.Source tables, Spreading spreading) {
+        this.spreading = spreading;
         this.tables = tables;
     }
 
-    final SpreadTopics spread() {
-        return SpreadTopics.of(tables);
+    final Spreading spread() {
+        return spreading.in(tables);
     }
 
     @Override
@@ -222,10 +224,10 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     @Override
     public Plan<Topics> groups(int tenant, List<String> names, Consumer<List<GroupState>> receiver) {
         if (names.isEmpty()) {
-            return count -> allGroups(new Logs(tenant, count), receiver);
+            return count -> allGroups(new Logs(tenant, count, spread()), receiver);
         }
 
-        return count -> new Logs(tenant, count)
+        return count -> new Logs(tenant, count, spread())
                 .lookUp(names, name -> name, name -> new FindGroup(new Group.Id(tenant, name)))
                 .then(found -> Logs.tell(
                         receiver, found.stream().flatMap(Optional::stream).toList()));
@@ -272,7 +274,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     @Override
     public Plan<Topics> removeGroup(GroupId group) {
-        return GroupPlans.remove(id(group));
+        return GroupPlans.remove(id(group), spreading);
     }
 
     private static Route coordinator(GroupId group) {

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.state.topic.TopicSetting;
@@ -32,11 +33,8 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     private static final List<Setting> SETTINGS =
             TopicSetting.ALL.stream().map(TopicSetting::shown).toList();
 
-    private final boolean spreads;
-
-    KafkaTopics(SharedTable.Source tables, boolean spreads) {
-        super(tables);
-        this.spreads = spreads;
+    KafkaTopics(SharedTable.Source tables, Spreading spreading) {
+        super(tables, spreading);
     }
 
     @Override
@@ -49,11 +47,11 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
         Function<Stream<ConfiguredTopic>, Step<Topics, Answer>> tell =
                 found -> Logs.tell(receiver, found.map(KafkaTopics::state).toList());
         if (names.isEmpty()) {
-            return count -> new Logs(tenant, count)
+            return count -> new Logs(tenant, count, spread())
                     .readAll(new AllTopics(tenant))
                     .then(found -> tell.apply(found.stream().flatMap(List::stream)));
         }
-        return count -> new Logs(tenant, count)
+        return count -> new Logs(tenant, count, spread())
                 .lookUp(names, name -> name, name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)))
                 .then(found -> tell.apply(found.stream().flatMap(Optional::stream)));
     }
@@ -80,7 +78,7 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
                         .flatMap(edit ->
                                 wanted.mode() == Mode.CREATE ? TopicSetting.atCreation(edit).stream() : Stream.of(edit))
                         .toList());
-        return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spreads);
+        return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spread());
     }
 
     @Override
@@ -96,7 +94,7 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
 
     @Override
     public Plan<Topics> sizes(int tenant, Consumer<List<Size>> receiver) {
-        return count -> new Logs(tenant, count)
+        return count -> new Logs(tenant, count, spread())
                 .readAll(new AllSizes(tenant))
                 .then(found ->
                         Logs.tell(receiver, found.stream().flatMap(List::stream).toList()));

@@ -33,6 +33,7 @@ public final class AtomicSend {
     private final Topic.Id topic;
     private final int partitions;
     private final int home;
+    private final int founded;
     private final int source;
     private final List<Map.Entry<Integer, Send>> sends;
     private final Function<Map<Integer, List<Document>>, Answer> then;
@@ -41,27 +42,24 @@ public final class AtomicSend {
 
     /**
      * Prepares the steps.
+     * @param founded the number of logs at the first start
      *
      * @param partitions the partition count by which the messages were placed
      * @param sends by the index of their log; the first one keeps the outbox
      * @param then makes the answer of the results of each log
      */
     public AtomicSend(
-            int logs,
+            int founded,
             int partitions,
             List<Map.Entry<Integer, Send>> sends,
             Function<Map<Integer, List<Document>>, Answer> then) {
         this.topic = sends.get(0).getValue().topic();
         this.partitions = partitions;
-        this.home = topic.route().partition(logs).orElseThrow();
+        this.founded = founded;
+        this.home = topic.route().partition(founded).orElseThrow();
         this.source = sends.get(0).getKey();
         this.sends = sends;
         this.then = then;
-    }
-
-    /** The route to a log; {@code home} is the index of the topic's own. */
-    static Route route(Topic.Id topic, int log, int home) {
-        return topic.route().shifted(log - home);
     }
 
     /** The first step. Messages for one log need no outbox. */
@@ -114,7 +112,7 @@ public final class AtomicSend {
     }
 
     private Step<Topics, Answer> submit(int log, QueueCommand command) {
-        return Plan.submit(route(topic, log, home), command);
+        return Plan.submit(log < founded ? topic.route().shifted(log - home) : Route.at(log), command);
     }
 
     private static List<Document> results(Answer answer) {

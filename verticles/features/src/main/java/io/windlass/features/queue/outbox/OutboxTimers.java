@@ -5,6 +5,7 @@ import io.windlass.features.queue.state.SendOutbox;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.MessageTypes;
@@ -82,13 +83,13 @@ public final class OutboxTimers {
     private static Errand<Topics> errand(Topics rows, SendOutbox.Parcel parcel, long confirmed) {
         SendOutbox.Serial serial = parcel.serial();
         return new Errand<>(
-                AtomicSend.route(parcel.topic(), serial.log(), parcel.home()),
+                Route.at(serial.log()),
                 new OutboxCommand.DeliverParcel(
                         new SendOutbox.Serial(parcel.source(), serial.number()),
                         confirmed,
                         parcel.topicNumber(),
                         SEND.read(new Source(rows.outbox.content(serial)))),
-                AtomicSend.route(parcel.topic(), parcel.source(), parcel.home()),
+                Route.at(parcel.source()),
                 new OutboxCommand.ConfirmParcels(List.of(serial)));
     }
 }

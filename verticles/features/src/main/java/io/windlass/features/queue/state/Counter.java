@@ -21,7 +21,7 @@ public record Counter(int kind, long value) {
     /** Changes of topics and of their partitions. */
     static final int CHANGES = 4;
 
-    /** The number of logs, once this log is the home of a spread topic. */
+    /** The number of founded logs, once this log is the home of a spread topic or knows of added logs. */
     static final int LOGS = 6;
 
     /** The index of this log, likewise. */
@@ -50,6 +50,9 @@ public record Counter(int kind, long value) {
 
     /** The latest one of all delayed messages. */
     static final int DELAYED_UNTIL = 17;
+
+    /** The number of logs with the added ones, once this log knows of any. */
+    static final int ALL_LOGS = 18;
 
     /** Plus the index of a log: the last change that this log has copied from it. */
     static final int COPIED_FROM = 1 << 16;

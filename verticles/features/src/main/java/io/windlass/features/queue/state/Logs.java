@@ -1,6 +1,6 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
@@ -31,25 +31,25 @@ import java.util.stream.Stream;
  *
  * @param count the number of logs
  */
-public record Logs(int tenant, int count, SpreadTopics spread) {
+public record Logs(int tenant, int count, Spreading spread) {
     /** The logs of a tenant that has no spread topic, or where that does not matter. */
-    public Logs(int tenant, int count) {
-        this(tenant, count, SpreadTopics.NONE);
-    }
 
     /** A success without members. */
     public static final Answer DONE = Answer.done();
 
     /** The index of the home of a topic, or of the coordinator of a group. */
     public int of(String name) {
-        return Route.of(tenant, name).partition(count).orElseThrow();
+        return index(Route.of(tenant, name));
     }
 
     /** The index of the log of a partition. */
     public int of(Broker.NamedPartition lane) {
-        return spread.route(new Topic.Id(tenant, lane.topic()), lane.partition())
-                .partition(count)
-                .orElseThrow();
+        return index(spread.route(new Topic.Id(tenant, lane.topic()), lane.partition()));
+    }
+
+    /** The log of a route. */
+    public int index(Route route) {
+        return spread.index(route, count);
     }
 
     /** Items by the log of their partitions, in their order. */

@@ -2,6 +2,7 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param session the producer that has the id; all earlier ones are fenced
  * @param earlier the session that asked for this one, so that it can ask again
  * @param serial the number of the transaction
- * @param logs those that it is open in, counted from the coordinator. Once it has ended, those that
+ * @param logs those that it is open in, by their {@link #place}. Once it has ended, those that
  *     still lack its markers
  * @param dueAtNanos the time-out of an ongoing transaction, else the expiry of the id; 0 while
  *     markers are missing
@@ -38,6 +39,18 @@ public record Transaction(
 
     /** An unused id is forgotten after seven days, as in Kafka. */
     public static final long IDLE_NANOS = 7 * 86_400_000_000_000L;
+
+    private static final int ADDED = Lineage.PARTITIONS_MAX;
+
+    /** A founded log counts from the coordinator, in a circle. An added one comes after all those, by its index. */
+    public static int place(int log, int coordinator, int founded) {
+        return log < founded ? Math.floorMod(log - coordinator, founded) : ADDED + log;
+    }
+
+    /** The route to the log with a {@link #place}. */
+    public Route route(int place) {
+        return place < ADDED ? id.route().shifted(place) : Route.at(place - ADDED);
+    }
 
     /** Identifies a transactional id. */
     public record Id(@Tenant int tenant, String name) {

@@ -7,6 +7,7 @@ import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Range;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -15,6 +16,8 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Ties new ids of a spread topic to partitions in its home, so that concurrent requests cannot store one in two logs.
@@ -25,8 +28,37 @@ public record ClaimMessageIds(Topic.Id topic, List<Claim> claims) implements Que
     public record Claim(Id128 id, int partition) {
         /** A claim is kept like a used id, under another key. */
         Id128 key() {
+            return key(id);
+        }
+
+        static Id128 key(Id128 id) {
             return new Id128(Hashes.mix(~id.high()), Hashes.mix(~id.low()));
         }
+    }
+
+    /** A send may have begun while its topic was in one log, and so have claimed nothing. */
+    private static boolean areChecked(Topics state, Topic topic) {
+        return Range.wasWhole(state.spreads.ranges(topic)) && state.spreads.isHome(topic);
+    }
+
+    /** The ids, and the claims that {@link #areMissing} reads. */
+    static List<Id128> withClaims(Topics state, Topic topic, List<Id128> ids) {
+        return areChecked(state, topic)
+                ? ids.stream().flatMap(id -> Stream.of(id, Claim.key(id))).toList()
+                : ids;
+    }
+
+    /** Whether a new id of a send lacks its claim, so that another log might store it too. */
+    static boolean areMissing(Topics state, Topic topic, List<Send.Part> parts, Moment moment) {
+        Function<Id128, Optional<SentId>> use = id -> Send.firstUse(state, topic, id, moment.timeNanos());
+        return areChecked(state, topic)
+                && parts.stream()
+                        .anyMatch(part -> part.id()
+                                .filter(id -> use.apply(id).isEmpty()
+                                        && use.apply(Claim.key(id))
+                                                .filter(claim -> claim.partition() == part.partition())
+                                                .isEmpty())
+                                .isPresent());
     }
 
     @Override

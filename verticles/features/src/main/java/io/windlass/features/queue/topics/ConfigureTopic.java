@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Creates a topic or changes its settings.
  *
- * @param logs the number of logs over which a new topic is spread
+ * @param logs the number of logs over which a new topic is spread, unless the queue has gained some
  */
 @Message(value = 0x0830, format = 3)
 public record ConfigureTopic(TopicChange change, int logs) implements QueueCommand, Edit<Topics>, AddsRows {
@@ -47,7 +47,8 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
         if (before.filter(after::equals).isPresent()) {
             return Outcome.answered(Answer.done(after));
         }
-        boolean isSpread = before.map(one -> state.spreads.has(one.topic())).orElse(logs > 1);
+        boolean isSpread =
+                before.map(one -> state.spreads.has(one.topic())).orElse(logs > 1 || state.spreads.allLogs() > 0);
         if (isSpread && state.spreads.isFull()) {
             return Outcome.answered(PutTopic.LOG_BEHIND);
         }

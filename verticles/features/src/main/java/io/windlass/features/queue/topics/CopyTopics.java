@@ -1,6 +1,7 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
+import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -14,19 +15,21 @@ import java.util.List;
  *
  * @param home the index of the log that has made the changes
  * @param log the index of the receiving log
+ * @param logs the number of founded logs
  */
 @Message(value = 0x081A, format = 3)
 public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
+        return decide(new TopicsCopied(this), state, moment);
+    }
+
+    Outcome<Topics> decide(QueueEvent copied, Topics state, Moment moment) {
         List<Spreads.Change> missing = missing(state);
         return missing.isEmpty()
                 ? UNCHANGED
                 : SkipOffsets.after(
-                        new TopicsCopied(this),
-                        missing.stream().map(Spreads.Change::id).distinct(),
-                        state,
-                        moment);
+                        copied, missing.stream().map(Spreads.Change::id).distinct(), state, moment);
     }
 
     List<Spreads.Change> missing(Topics state) {

@@ -4,7 +4,7 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
@@ -44,7 +44,7 @@ public record DeleteMessages(Topic.Id topic, int partition, long offset, boolean
     public record Located(TopicPartition.Id lane, long start, LaneIndex.Expiry expiry) {}
 
     /** Reads the index if need be, and deletes. */
-    public Step<Topics, Answer> run(SpreadTopics spread) {
+    public Step<Topics, Answer> run(Spreading spread) {
         Route route = spread.route(topic, partition);
         return Plan.find(route, new Locate(this))
                 .then(found -> Plan.submit(route, new DeleteMessages(topic, partition, offset, isPurge, found)))

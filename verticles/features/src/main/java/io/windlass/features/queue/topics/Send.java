@@ -58,7 +58,9 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     public long touch(Topics state) {
         List<Id128> ids = parts.stream().flatMap(part -> part.id.stream()).toList();
         if (!ids.isEmpty()) {
-            state.topics.find(topic).ifPresent(found -> state.messageIds.need(found, ids));
+            state.topics
+                    .find(topic)
+                    .ifPresent(found -> state.messageIds.need(found, ClaimMessageIds.withClaims(state, found, ids)));
         }
         return 0;
     }
@@ -73,7 +75,8 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         if (parts.stream().anyMatch(part -> part.partition >= partitions)) {
             return Outcome.answered(noPartition(partitions));
         }
-        if (parts.stream().anyMatch(part -> !state.spreads.isHere(found.get(), part.partition))) {
+        if (parts.stream().anyMatch(part -> !state.spreads.isHere(found.get(), part.partition))
+                || ClaimMessageIds.areMissing(state, found.get(), parts, moment)) {
             return Outcome.answered(SharedTable.STALE);
         }
         TopicConfig config = state.configs.of(found.get());

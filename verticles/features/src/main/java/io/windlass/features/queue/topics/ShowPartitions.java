@@ -3,7 +3,7 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.OffsetGaps;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
@@ -72,8 +72,11 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
     }
 
     /** Asks the logs of the topic. */
-    public Step<Topics, Answer> read(int logs, SpreadTopics spread) {
-        return Plan.readEach(IntStream.range(0, logs).filter(log -> spread.mayBeIn(topic, log, logs)), log -> this)
+    public Step<Topics, Answer> read(int logs, Spreading spread) {
+        return FindTopic.whenCopied(
+                        topic,
+                        () -> Plan.readEach(
+                                IntStream.range(0, logs).filter(log -> spread.mayBeIn(topic, log, logs)), log -> this))
                 .map(shares -> {
                     List<Part> all = shares.stream()
                             .flatMap(share -> share.parts.stream())

@@ -18,9 +18,7 @@ public record TopicConfigured(ConfigureTopic cause, int number, Topic.Terms term
         implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        if (isNew && cause.logs() > 1) {
-            state.spreads.begin(topic(), cause.logs());
-        }
+        state.spreads.place(topic(), cause.logs());
         state.put(topic(), config);
     }
 

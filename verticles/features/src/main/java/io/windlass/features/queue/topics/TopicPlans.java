@@ -3,6 +3,8 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Range;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
@@ -32,19 +34,19 @@ public final class TopicPlans {
 
     private TopicPlans() {}
 
-    /**
-     * Creates or changes a topic; {@code spreads} tells whether a new one spreads over the logs.
-     */
-    public static Plan<Topics> change(TopicChange change, boolean spreads) {
-        return change(change, spreads, Optional.empty());
+    /** Creates or changes a topic. */
+    public static Plan<Topics> change(TopicChange change, Spreading spread) {
+        return change(change, spread, Optional.empty());
     }
 
     /** Like the other {@code change}, if the topic has one of {@code tags}. */
-    public static Plan<Topics> change(TopicChange change, boolean spreads, Optional<String> tags) {
-        IntFunction<Command<Topics>> command =
-                logs -> CONDITIONS.guard(new ConfigureTopic(change, spreads ? logs : 1), tags);
-        Verb.Intent<Topics> intent =
-                intent(change.id(), command.apply(1), logs -> spread(change.id(), command.apply(logs)));
+    public static Plan<Topics> change(TopicChange change, Spreading spread, Optional<String> tags) {
+        IntFunction<Command<Topics>> command = logs ->
+                CONDITIONS.guard(new ConfigureTopic(change, spread.isWanted() ? spread.founded(logs) : 1), tags);
+        Verb.Intent<Topics> intent = intent(
+                change.id(),
+                command.apply(1),
+                logs -> announce(change.id(), spread, logs).then(() -> spread(change.id(), command.apply(logs))));
         return count -> change.fault().<Step<Topics, Answer>>map(Plan::done).orElseGet(() -> Plan.submit(intent));
     }
 
@@ -58,6 +60,12 @@ public final class TopicPlans {
     private static Step<Topics, ConfiguredTopic> read(TopicChange change) {
         return Plan.read(change.id().route(), new ConfiguredTopic.Find(change.id()))
                 .then(found -> change.over(found, Plan::refuse, Plan::done));
+    }
+
+    private static Step<Topics, Answer> announce(Topic.Id id, Spreading spread, int logs) {
+        return logs > spread.founded()
+                ? Plan.submit(id.route(), new AddLogs(spread.founded(), spread.index(id.route(), logs), logs))
+                : Plan.done(Plan.OK);
     }
 
     private static Step<Topics, Answer> spread(Topic.Id id, Command<Topics> command) {
@@ -89,13 +97,20 @@ public final class TopicPlans {
         Spreads spreads = rows.spreads;
         List<Errand<Topics>> errands = new ArrayList<>();
         spreads.others().forEach(log -> {
-            List<Spreads.Change> changes =
+            List<Spreads.Pending> changes =
                     spreads.after(spreads.copiedTo(log)).limit(CHANGES_MAX).toList();
             if (!changes.isEmpty()) {
                 Route home = changes.get(0).id().route();
+                CopyTopics copy = new CopyTopics(
+                        spreads.index(),
+                        log,
+                        spreads.logs(),
+                        changes.stream().map(Spreads.Pending::change).toList());
+                List<List<Range>> ranges =
+                        changes.stream().map(Spreads.Pending::ranges).toList();
                 errands.add(new Errand<>(
-                        home.shifted(log - spreads.index()),
-                        new CopyTopics(spreads.index(), log, spreads.logs(), changes),
+                        log < spreads.logs() ? home.shifted(log - spreads.index()) : Route.at(log),
+                        ranges.stream().allMatch(List::isEmpty) ? copy : new CopyRanges(copy, ranges),
                         home,
                         new ConfirmCopies(log, changes.get(changes.size() - 1).number())));
             }

@@ -14,10 +14,12 @@ import java.util.stream.IntStream;
 /** The causes of the steps of a transaction. Either all logs keep its commit, with all its messages, or none does. */
 public final class TransactionCauses implements Causes<Topics> {
     private final List<Log<Topics>> group;
+    private final int founded;
     private final Map<Enlistment.Id, Transaction.Id> names = new HashMap<>();
     private boolean hasReadRows;
 
-    public TransactionCauses(List<Log<Topics>> group) {
+    public TransactionCauses(List<Log<Topics>> group, int founded) {
+        this.founded = founded;
         this.group = group;
     }
 
@@ -43,11 +45,11 @@ public final class TransactionCauses implements Causes<Topics> {
         Transaction row = step.after();
         names.put(producer(row), row.id());
         if (step instanceof CoordinatorEvent.MarkersConfirmed confirmed) {
-            return unmarked(row, log, confirmed.cause().logs());
+            return unmarked(row, confirmed.cause().logs());
         }
         // Only the producer knows that it has sent all messages, so only a marker proves that a log has them.
         return row.phase() == Transaction.Phase.COMMITTED
-                ? unmarked(row, log, row.logs()).filter(other -> !hasAllWrites(group.get(other), row))
+                ? unmarked(row, row.logs()).filter(other -> !hasAllWrites(group.get(other), row))
                 : IntStream.empty();
     }
 
@@ -56,16 +58,16 @@ public final class TransactionCauses implements Causes<Topics> {
         if (id == null) {
             return IntStream.range(0, group.get(log).rows().isCurrent(producer.producer()) ? group.size() : 0);
         }
-        int home = id.route().partition(group.size()).orElseThrow();
+        int home = id.route().partition(founded).orElseThrow();
         Transaction row = group.get(home).rows().transactions.ids.find(id).orElse(Transaction.unused(id));
         boolean hasStep = row.phase() != Transaction.Phase.ONGOING
-                || (!isEnd && row.logs().contains(Math.floorMod(log - home, group.size())));
+                || (!isEnd && row.logs().contains(Transaction.place(log, home, founded)));
         return Causes.unless(row.serial() > serial || (row.serial() == serial && hasStep), home);
     }
 
-    private IntStream unmarked(Transaction row, int home, List<Integer> shifts) {
-        return shifts.stream()
-                .mapToInt(shift -> (home + shift) % group.size())
+    private IntStream unmarked(Transaction row, List<Integer> places) {
+        return places.stream()
+                .mapToInt(place -> row.route(place).partition(founded).orElseThrow())
                 .filter(other -> group.get(other).wouldLog(ParticipantCommand.WriteMarkers.of(row)));
     }
 

@@ -96,8 +96,7 @@ public final class TransactionPlans {
         found.filter(Transaction::isEnding).ifPresent(row -> {
             int coordinator = logs.of(row.id().name());
             row.logs()
-                    .forEach(log ->
-                            commands.put((coordinator + log) % logs.count(), ParticipantCommand.WriteMarkers.of(row)));
+                    .forEach(log -> commands.put(logs.index(row.route(log)), ParticipantCommand.WriteMarkers.of(row)));
             commands.put(coordinator, TransactionTimers.confirmation(row, row.logs()));
         });
         return Logs.submit(commands).map(answers -> Logs.DONE);
@@ -141,7 +140,7 @@ public final class TransactionPlans {
     private static Step<Topics, Answer> enlist(Logs logs, Transaction.Id id, Session session, Set<Integer> wanted) {
         int coordinator = logs.of(id.name());
         List<Integer> shifts = wanted.stream()
-                .map(log -> Math.floorMod(log - coordinator, logs.count()))
+                .map(log -> Transaction.place(log, coordinator, logs.spread().founded(logs.count())))
                 .toList();
         return Plan.submit(Route.at(coordinator), new CoordinatorCommand.ExtendTransaction(id, session, shifts))
                 .then(answer -> {

@@ -45,7 +45,7 @@ public final class TransactionTimers {
             Route home = row.id().route();
             row.logs()
                     .forEach(log -> errands.add(new Errand<>(
-                            home.shifted(log),
+                            row.route(log),
                             ParticipantCommand.WriteMarkers.of(row),
                             home,
                             confirmation(row, List.of(log)))));

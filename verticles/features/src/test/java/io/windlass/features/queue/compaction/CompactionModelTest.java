@@ -9,7 +9,7 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.Batches;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
-import io.windlass.features.queue.state.topic.SpreadTopics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.DeleteMessages;
@@ -169,7 +169,7 @@ class CompactionModelTest {
         assertInstanceOf(
                 Answer.Accepted.class,
                 user.queue.run(logs -> new DeleteMessages(new Topic.Id(0, "state"), 0, offset, false, Optional.empty())
-                        .run(SpreadTopics.NONE)));
+                        .run(Spreading.NONE)));
     }
 
     private void endJob() {

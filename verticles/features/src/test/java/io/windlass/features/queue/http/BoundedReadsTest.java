@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
 import io.windlass.features.queue.batch.Batches;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
@@ -43,7 +44,7 @@ class BoundedReadsTest {
     void aStreamGetsALargeBatchInPieces() {
         shop.store("orders", Batches.gzipped(Batches.of(2_500, 0, 0), 2_500));
         LiveTopic.Wanted all = new LiveTopic.Wanted(new Topic.Id(0, "orders"), Optional.empty(), Optional.of("0"));
-        LiveTopic live = new LiveTopic(all, unpacker);
+        LiveTopic live = new LiveTopic(all, unpacker, () -> Spreading.NONE);
 
         List<Integer> pieces =
                 Stream.generate(() -> shop.news(live).size()).limit(4).toList();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.List;
@@ -61,6 +62,6 @@ class LiveTopicTest {
 
     private static LiveTopic live(Optional<Integer> partition, Optional<String> offset) {
         Topic.Id orders = new Topic.Id(0, "orders");
-        return new LiveTopic(new LiveTopic.Wanted(orders, partition, offset), Unpacker.NONE);
+        return new LiveTopic(new LiveTopic.Wanted(orders, partition, offset), Unpacker.NONE, () -> Spreading.NONE);
     }
 }

@@ -126,7 +126,7 @@ class AtomicSendModelTest {
                 .orElseThrow()
                 .number();
         user.queue.submit(new Verb.Intent<>(
-                AtomicSend.route(ID, 1, home()),
+                ID.route().shifted(1 - home()),
                 new OutboxCommand.DeliverParcel(new SendOutbox.Serial(0, 50), 49, number, send)));
 
         send(0, List.of("a=1", "b=1"), 99, 99);

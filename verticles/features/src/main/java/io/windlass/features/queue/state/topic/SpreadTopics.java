@@ -2,8 +2,10 @@ package io.windlass.features.queue.state.topic;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.record.Since;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,9 +13,11 @@ import java.util.Set;
  * The spread topics, which the edge uses to route requests.
  *
  * @param names their hashed ids
+ * @param ranged the ranges of those that use added logs
  */
-public record SpreadTopics(long number, Set<Id128> names) implements SharedTable {
-    public static final SpreadTopics NONE = new SpreadTopics(1, Set.of());
+public record SpreadTopics(
+        long number, Set<Id128> names, @Since(4) Optional<Map<Id128, List<Range>>> ranged) implements SharedTable {
+    public static final SpreadTopics NONE = new SpreadTopics(1, Set.of(), Optional.empty());
 
     public static SpreadTopics of(SharedTable.Source tables) {
         return Optional.ofNullable(tables.shared(SpreadTopics.class)).orElse(NONE);
@@ -33,13 +37,17 @@ public record SpreadTopics(long number, Set<Id128> names) implements SharedTable
         return !names.isEmpty() && names.contains(name(topic));
     }
 
-    /** The route to the log of a partition. */
-    public Route route(Topic.Id topic, int partition) {
-        return has(topic) ? topic.route().shifted(partition) : topic.route();
+    /** None unless the topic uses added logs. */
+    public List<Range> ranges(Topic.Id topic) {
+        return ranged.map(all -> all.get(name(topic))).orElse(List.of());
     }
 
-    /** Whether the log with this index may have partitions of a topic. */
-    public boolean mayBeIn(Topic.Id topic, int index, int logs) {
-        return has(topic) || topic.route().partition(logs).orElseThrow() == index;
+    @Override
+    public int partitions() {
+        return ranged.stream()
+                .flatMap(all -> all.values().stream())
+                .mapToInt(Range::logs)
+                .max()
+                .orElse(0);
     }
 }
