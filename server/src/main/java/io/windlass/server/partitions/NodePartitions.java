@@ -22,7 +22,6 @@ import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -224,8 +223,8 @@ public final class NodePartitions {
     List<NodePartition> take(PartitionGroup group) {
         openings.remove(group);
         return group.numbers().stream()
+                .filter(all::containsKey)
                 .map(all::remove)
-                .filter(Objects::nonNull)
                 .toList();
     }
 
