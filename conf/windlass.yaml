@@ -202,7 +202,7 @@ groups:
                     # that an earlier version created
     writes: direct  # direct, buffered or mapped, as groups.money.writes
   queue:
-    partitions: 1   # logs of the message queue, over which topics spread; fixed by the first write
+    partitions: 1   # logs of the message queue, over which topics spread, at the first write; a split doubles them
     writes: buffered  # buffered or mapped keep messages in the page cache for consumers; direct does not
   metrics:
     writes: direct  # direct, buffered or mapped, for the log of alerts and rules

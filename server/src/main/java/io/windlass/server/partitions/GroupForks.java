@@ -23,13 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
-<<<<<<< HEAD
- * Replaces the partitions of a group on this node by their children, or adds some to the queue: when the driver of a split says so, or when another
- * node turns out to have them. Used on the loop of the node's partitions.
-=======
  * Replaces the partitions of a group on this node by their children: when the driver of a split says so, or when
- * another node turns out to have them. Used on the loop of the node's partitions.
->>>>>>> split
+ * another node turns out to have them. The queue keeps its logs, and gains empty ones.
+ * Used on the loop of the node's partitions.
  */
 final class GroupForks {
     private static final Logger LOG = LoggerFactory.getLogger(GroupForks.class);

@@ -21,11 +21,11 @@ import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -351,8 +351,10 @@ public final class NodePartitions {
         return replicas().mapToLong(replica -> replica.watch().tableBytes()).sum();
     }
 
-    LongStream tableBytes(PartitionGroup group) {
-        return replicas(group.name()).mapToLong(replica -> replica.watch().tableBytes());
+    LongSummaryStatistics tableBytes(PartitionGroup group) {
+        return replicas(group.name())
+                .mapToLong(replica -> replica.watch().tableBytes())
+                .summaryStatistics();
     }
 
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */

@@ -3,7 +3,10 @@ package io.windlass.server.partitions;
 import io.windlass.edge.disk.DiskBudget;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.server.config.MemoryBudget;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.PartitionGroup;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
 /** The memory and disk that a node needs for a split. Each child loads all tables of its parent first. */
@@ -11,9 +14,15 @@ record SplitRoom(NodeConfig config, DiskBudget disk) {
     /** A child copies the open segment, and begins another. */
     private static final int SEGMENTS_NEEDED = 2;
 
-    /** What is missing to split {@code replicas} whose tables take {@code tables} bytes. */
-    Optional<String> obstacle(long tables, long replicas) {
+    /** What is missing to split {@code replicas} with tables of these bytes. Added logs load none, and take a share. */
+    Optional<String> obstacle(PartitionGroup group, LongSummaryStatistics bytes, long replicas) {
         MemoryBudget memory = config.memory();
+        long share = memory.pool(MemoryPart.QUEUE).limit() / (2L * group.partitions());
+        if (group.isAdding() && bytes.getMax() >= share / 3 * 2) {
+            return Optional.of(
+                    "has a log whose tables would nearly fill its new share of " + share + " bytes: raise its heap");
+        }
+        long tables = group.isAdding() ? 0 : bytes.getSum();
         long free = memory.limit()
                 - memory.pools().values().stream().mapToLong(MemoryPool::used).sum();
         if (free < 2 * tables) {

@@ -9,12 +9,6 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.GroupSplits;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.placement.PlacedNode;
-<<<<<<< HEAD
-import io.windlass.kernel.ports.MemoryPool;
-import io.windlass.server.config.MemoryBudget;
-import io.windlass.server.config.MemoryPart;
-=======
->>>>>>> split
 import io.windlass.server.config.PartitionGroup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -144,7 +138,9 @@ final class SplitSteps {
         return switch (notice.step()) {
             case CHECKING ->
                 Future.succeededFuture(room.obstacle(
-                                partitions.tableBytes(group), replicas(group).count())
+                                group,
+                                partitions.tableBytes(group),
+                                replicas(group).count())
                         .or(() -> partitions.trouble().map(why -> "is not ready: " + why))
                         .map(this::named)
                         .orElse(""));
@@ -173,34 +169,6 @@ final class SplitSteps {
                 .filter(PartitionVerticle::isLocal);
     }
 
-<<<<<<< HEAD
-    /** Each child loads all tables of its parent before it drops half of them. Added logs shrink the share of the others. */
-    private Optional<String> obstacle(PartitionGroup group) {
-        MemoryBudget memory = maker.config().memory();
-        long share = memory.pool(MemoryPart.QUEUE).limit() / (2L * group.partitions());
-        if (group.isAdding() && partitions.tableBytes(group).anyMatch(bytes -> bytes >= share / 3 * 2)) {
-            return Optional.of(
-                    "has a log whose tables would nearly fill its share of " + share + " bytes: raise its heap");
-        }
-        long tables = group.isAdding() ? 0 : partitions.tableBytes(group).sum();
-        long free = memory.limit()
-                - memory.pools().values().stream().mapToLong(MemoryPool::used).sum();
-        if (free < 2 * tables) {
-            return Optional.of("needs " + 2 * tables + " bytes of free memory for the split, and has " + free
-                    + ": raise its heap");
-        }
-        long files = 2 * tables
-                + replicas(group).count() * SEGMENTS_NEEDED * maker.config().segmentBytes();
-        long room = disk.freeBytes() - disk.reserveBytes();
-        if (room < files) {
-            return Optional.of("needs " + files + " bytes of free disk for the split, and has " + Math.max(0, room)
-                    + ": make room");
-        }
-        return partitions.trouble().map(why -> "is not ready: " + why);
-    }
-
-=======
->>>>>>> split
     private Future<Void> snapshot(PartitionVerticle partition) {
         AtomicLong wanted = new AtomicLong(-1);
         AtomicBoolean isDone = new AtomicBoolean();

@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.Splits;
 import io.windlass.server.production.Commands;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -89,6 +91,26 @@ class ReleasedDataIT {
     void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
         unpack("/released/format-" + format + ".zip");
         BackupProcess.replay("--data", data.toString(), "--diff").done();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,2026-12-26 07:00:00", "3,2026-12-29 05:30:00"})
+    @Tag("release")
+    void aReleasedQueueGainsLogs(String format, String time) throws IOException {
+        JsonNode answers = open("/released/format-" + format);
+        try (RunningServer server = start(at(time))) {
+            Client http = server.client();
+            Splits.split(http, "queue", 2 * Splits.count(http, "queue"));
+            compare(answers, http, ReleasedDataIT::lasting);
+            String topic = "/v1/topics/orders";
+            JsonNode before =
+                    http.get(topic + "/partitions/0/messages").expect(200).json();
+            http.put(topic, "{\"partitions\":4}").expect(200);
+            http.post(topic + "/messages", "{\"messages\":[{\"partition\":3,\"value\":\"new\"}]}")
+                    .expect(200);
+            http.get(topic + "/partitions/3/messages").has("/messages/0/value", "new");
+            assertEquals(before, http.get(topic + "/partitions/0/messages").json());
+        }
     }
 
     private static Client client(RunningServer server, String key) {

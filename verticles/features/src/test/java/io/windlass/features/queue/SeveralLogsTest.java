@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A consumer group whose coordinator and two topics are in three different logs. */
-class SeveralLogsTest {
+public class SeveralLogsTest {
     private static final String GROUP = nameIn(0);
     private static final String FIRST = nameIn(1);
     private static final String SECOND = nameIn(2);
@@ -159,7 +159,7 @@ class SeveralLogsTest {
     }
 
     /** All values of a member in an answer, at any depth. */
-    static List<String> values(Answer answer, String member) {
+    public static List<String> values(Answer answer, String member) {
         return Pattern.compile("\"" + member + "\":\"?([^\",}]*)")
                 .matcher(JsonText.of(answer))
                 .results()
