@@ -177,7 +177,7 @@ public final class GroupEndpoints {
                         post(807, "/poll", "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
-                        (read, request) -> Poll.plan(read, source, spread.in(request::shared), request)),
+                        (read, request) -> Poll.plan(read, source, spread.in(request), request)),
                 settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class, spread),
                 settles(
                         post(809, "/nack", "Negatively acknowledges messages, so that they are redelivered"),
@@ -201,7 +201,7 @@ public final class GroupEndpoints {
                                 post(810, "/offsets", "Resets the offsets of a consumer group"),
                                 OffsetsRequest.class,
                                 OffsetsSet.RESULT,
-                                (read, request) -> GroupPlans.reset(read.command(), spread.in(request::shared)))
+                                (read, request) -> GroupPlans.reset(read.command(), spread.in(request)))
                         .withBody(OFFSETS_BYTES_MAX),
                 RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag")
                         .reads(
@@ -229,7 +229,6 @@ public final class GroupEndpoints {
     }
 
     private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type, Spreading spread) {
-        return Endpoints.runs(
-                head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread.in(request::shared)));
+        return Endpoints.runs(head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread.in(request)));
     }
 }

@@ -104,7 +104,7 @@ public final class LetterEndpoints {
                 .reads(
                         ReadLetters.Wanted.class,
                         ReadLetters.Page.class,
-                        (wanted, request) -> new ReadLetters(wanted, unpacker, spread.in(request::shared)));
+                        (wanted, request) -> new ReadLetters(wanted, unpacker, spread.in(request)));
     }
 
     private static Endpoint<Topics> redrive(Spreading spread) {

@@ -55,13 +55,13 @@ public final class TopicEndpoints {
                         .reads(
                                 ShowPartitions.class,
                                 ShowPartitions.Told.class,
-                                (show, request) -> logs -> show.read(logs, spread.in(request::shared))),
+                                (show, request) -> logs -> show.read(logs, spread.in(request))),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 830, TOPIC + "/messages", OPERATE, "Deletes messages, and keeps the topic"),
                         PurgeRequest.class,
                         RecordEndpoint.result(PurgeRequest.Purged.class),
-                        (purge, request) -> purge.plan(spread.in(request::shared))),
+                        (purge, request) -> purge.plan(spread.in(request))),
                 send(spread),
                 read(unpacker, spread),
                 live(unpacker, spread));
@@ -120,7 +120,7 @@ public final class TopicEndpoints {
                         form -> new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
                             ReadRequest wanted = form.read(request);
                             return Read.good(new Verb.Inquiry<>(
-                                    spread.in(request::shared).route(wanted.topic(), wanted.partition()),
+                                    spread.in(request).route(wanted.topic(), wanted.partition()),
                                     new ReadPartition(wanted, unpacker)));
                         }));
     }
@@ -133,8 +133,8 @@ public final class TopicEndpoints {
                                 List.of(
                                         RecordEndpoint.result(LiveTopic.Begin.class),
                                         RecordEndpoint.result(LiveTopic.Come.class)),
-                                request -> Read.good(
-                                        new LiveTopic(form.read(request), unpacker, () -> spread.in(request::shared))
+                                request ->
+                                        Read.good(new LiveTopic(form.read(request), unpacker, () -> spread.in(request))
                                                 .watching())));
     }
 }
