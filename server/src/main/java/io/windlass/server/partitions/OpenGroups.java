@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves the deployed groups once they are {@linkplain OpenGroup open}. A group that adds partitions opens once for each
- * generation, in order. Used on the loop of the node's partitions.
+ * Serves the deployed groups once they are {@linkplain OpenGroup open}. A group that adds partitions opens once for
+ * each generation, in order. Used on the loop of the node's partitions.
  */
 final class OpenGroups {
     private final Replicas maker;

@@ -58,6 +58,11 @@ final class GrowingShop implements AutoCloseable {
         reader.subscribe(List.of("orders"));
         send(http);
         readAll(http);
+        begin();
+    }
+
+    /** Opens a transaction in all partitions. */
+    void begin() throws Exception {
         open.beginTransaction();
         produce(open, sent);
     }
@@ -106,7 +111,6 @@ final class GrowingShop implements AutoCloseable {
         send(http);
         open.commitTransaction();
         readAll(http);
-        open.beginTransaction();
         http.post(
                         ORDERS + "/messages",
                         "{\"messages\":[{\"partition\":%d,\"value\":\"m0\",\"message_id\":\"m0\"}]}"

@@ -56,6 +56,7 @@ class QueueGrowthIT {
                 VerbRun.of("cluster", "split", QUEUE, "2", target).done();
                 shop.widen(http, 4);
 
+                shop.begin();
                 Splits.split(http, QUEUE, 4);
                 Splits.request(http, QUEUE, 4).expect(200);
                 shop.widen(http, 6);
@@ -120,6 +121,9 @@ class QueueGrowthIT {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, ONLY, "peers.replicas=1");
                 GrowingShop shop = new GrowingShop(nodes.client(1), nodes.kafkaPort(1))) {
             for (int count : List.of(2, 4)) {
+                if (count > 2) {
+                    shop.begin();
+                }
                 Splits.split(nodes.client(1), QUEUE, count);
                 for (int node = 2; node <= 3; node++) {
                     Splits.await(nodes.client(node), QUEUE, count);

@@ -30,7 +30,9 @@ import io.windlass.features.queue.topics.Trim;
 import io.windlass.features.queue.topics.TrimStored;
 import io.windlass.features.queue.topics.TurnIds;
 import io.windlass.features.queue.transactions.EvictProducers;
+import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
+import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents;
@@ -56,6 +58,14 @@ interface QueueDueWork extends Feature<Topics> {
 
     /** A command with more rows would not fit into a frame of the log. */
     int PROGRESS_MAX = 50_000;
+
+    /** How many of {@code logs} logs the queue began with. */
+    int founded(int logs);
+
+    @Override
+    default Causes<Topics> causes(List<Causes.Log<Topics>> group) {
+        return new QueueCauses(group, new TransactionCauses(group, founded(group.size())));
+    }
 
     @Override
     default List<Command<Topics>> due(Topics committed, Deadlines deadlines) {

@@ -12,12 +12,10 @@ import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.RetainedEvents;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.queue.topics.TopicPlans;
-import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.NeededEvents;
@@ -160,8 +158,8 @@ public final class QueueFeature implements QueueDueWork {
     }
 
     @Override
-    public Causes<Topics> causes(List<Causes.Log<Topics>> group) {
-        return new QueueCauses(group, new TransactionCauses(group, spread.founded(group.size())));
+    public int founded(int logs) {
+        return spread.founded(logs);
     }
 
     @Override
