@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * Executes a batch of commands with one request and one reply message per partition.
  *
  * @param feature the feature that owns the commands
- * @param partitions the partitions of its group
+ * @param group the partitions of its group
  */
 record BatchRun<S>(Feature<S> feature, HostedGroup group, Forwarding forwarding) {
     /** The items that have a plan, by index. Plans run only in a group of several partitions. */
