@@ -64,7 +64,7 @@ final class GroupForks {
                 partitions,
                 new SplitRoom(maker.config(), files.disk().budget()),
                 peers);
-        this.driver = new SplitDriver(context, maker.service(), steps);
+        this.driver = new SplitDriver(new RunningNode(context, maker.service(), steps));
     }
 
     /** Deploys a group for the first time, once {@code founding} has stored it. */
@@ -107,7 +107,7 @@ final class GroupForks {
             steps.finished(group.name());
         }
         if (!group.isAdding()) {
-            driver.watch(group, lowest);
+            lowest.schedule(wakeups -> driver.watch(group, wakeups));
         }
     }
 
