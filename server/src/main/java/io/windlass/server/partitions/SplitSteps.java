@@ -95,6 +95,11 @@ final class SplitSteps {
                 .isPresent();
     }
 
+    /** The partitions that a group has added are not served yet. Any thread. */
+    void begun(PartitionGroup grown) {
+        newest.put(grown.name(), SplitNotice.of(grown.in(grown.generation() - 1), SplitNotice.Step.FORKING));
+    }
+
     /** The children of a group are served. Any thread. */
     void finished(String group) {
         newest.remove(group);
@@ -127,13 +132,15 @@ final class SplitSteps {
         }
         if (notice.step() == SplitNotice.Step.REQUESTED) {
             newest.merge(group.name(), notice, (old, now) -> old.step() == SplitNotice.Step.FAILED ? now : old);
-        } else if (notice.step() != SplitNotice.Step.CHECKING) {
+        } else if (notice.step() != SplitNotice.Step.CHECKING && !group.isAdding()) {
             newest.put(group.name(), notice);
         }
         return switch (notice.step()) {
             case CHECKING ->
                 Future.succeededFuture(room.obstacle(
-                                partitions.tableBytes(group), replicas(group).count())
+                                group,
+                                partitions.tableBytes(group),
+                                replicas(group).count())
                         .or(() -> partitions.trouble().map(why -> "is not ready: " + why))
                         .map(this::named)
                         .orElse(""));

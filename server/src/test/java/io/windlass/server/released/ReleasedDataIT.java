@@ -130,6 +130,26 @@ class ReleasedDataIT {
         return path.startsWith("/v1/topics") ? rest : rest.remove(List.of("stripes", "partitions", "cut"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2,2026-12-26 07:00:00", "3,2026-12-29 05:30:00"})
+    @Tag("release")
+    void aReleasedQueueGainsLogs(String format, String time) throws IOException {
+        JsonNode answers = open("/released/format-" + format);
+        try (RunningServer server = start(at(time))) {
+            Client http = server.client();
+            Splits.split(http, "queue", 2 * Splits.count(http, "queue"));
+            compare(answers, http, ReleasedDataIT::lasting);
+            String topic = "/v1/topics/orders";
+            JsonNode before =
+                    http.get(topic + "/partitions/0/messages").expect(200).json();
+            http.put(topic, "{\"partitions\":4}").expect(200);
+            http.post(topic + "/messages", "{\"messages\":[{\"partition\":3,\"value\":\"new\"}]}")
+                    .expect(200);
+            http.get(topic + "/partitions/3/messages").has("/messages/0/value", "new");
+            assertEquals(before, http.get(topic + "/partitions/0/messages").json());
+        }
+    }
+
     private static Client client(RunningServer server, String key) {
         return new Client(server.client().base(), server.client().http(), key);
     }

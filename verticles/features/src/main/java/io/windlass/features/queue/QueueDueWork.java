@@ -59,9 +59,12 @@ interface QueueDueWork extends Feature<Topics> {
     /** A command with more rows would not fit into a frame of the log. */
     int PROGRESS_MAX = 50_000;
 
+    /** How many of {@code logs} logs the queue began with. */
+    int founded(int logs);
+
     @Override
     default Causes<Topics> causes(List<Causes.Log<Topics>> group) {
-        return new QueueCauses(group, new TransactionCauses(group));
+        return new QueueCauses(group, new TransactionCauses(group, founded(group.size())));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.windlass.features.queue.http.ReadMessage;
 import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A consumer group whose coordinator and two topics are in three different logs. */
-class SeveralLogsTest {
+public class SeveralLogsTest {
     private static final String GROUP = nameIn(0);
     private static final String FIRST = nameIn(1);
     private static final String SECOND = nameIn(2);
@@ -152,13 +153,13 @@ class SeveralLogsTest {
     private static String nameIn(int log) {
         return IntStream.range(0, 100)
                 .mapToObj(i -> "name" + i)
-                .filter(name -> new Logs(0, 3).of(name) == log)
+                .filter(name -> new Logs(0, 3, Spreading.NONE).of(name) == log)
                 .findFirst()
                 .orElseThrow();
     }
 
     /** All values of a member in an answer, at any depth. */
-    static List<String> values(Answer answer, String member) {
+    public static List<String> values(Answer answer, String member) {
         return Pattern.compile("\"" + member + "\":\"?([^\",}]*)")
                 .matcher(JsonText.of(answer))
                 .results()
