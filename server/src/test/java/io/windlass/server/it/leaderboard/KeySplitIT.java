@@ -121,15 +121,7 @@ class KeySplitIT {
     @Tag("release")
     void aClusterCountsEachReportAndAnnouncesEachSeasonOnce() throws Exception {
         List<String> announced = new CopyOnWriteArrayList<>();
-        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        receiver.createContext("/", exchange -> {
-            JsonNode data =
-                    new ObjectMapper().readTree(exchange.getRequestBody()).path("data");
-            announced.add(data.path("id").asText() + " " + data.path("season") + " " + data.path("total"));
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
-        receiver.start();
+        HttpServer receiver = receiver(announced);
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, "peers.replicas=1")) {
             Client node = nodes.client(1);
             String hook = "{\"url\":\"http://127.0.0.1:%d/\",\"events\":[\"leaderboard.season_ended\"]}";
@@ -220,5 +212,18 @@ class KeySplitIT {
                 .boxed()
                 .flatMap(i -> Stream.of(forms).map(form -> form.replace("#", "" + i)))
                 .toList();
+    }
+
+    private static HttpServer receiver(List<String> announced) throws IOException {
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            JsonNode data =
+                    new ObjectMapper().readTree(exchange.getRequestBody()).path("data");
+            announced.add(data.path("id").asText() + " " + data.path("season") + " " + data.path("total"));
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        return receiver;
     }
 }

@@ -56,45 +56,7 @@ class LiveSplitIT {
             IDS.forEach(
                     id -> node.post(BOARDS + "/" + id + "/seasons/1/end", "").expect(200));
             for (int round = 1; round <= 2; round++) {
-                String event = "e" + round;
-                IDS.forEach(id -> play(node, id, event));
-                IDS.forEach(id -> revoke(
-                        node, id, 1, report(node, id, 1, 5_000, "bot" + event).at("/position")));
-                Map<String, String> cheats = new TreeMap<>();
-                IDS.forEach(id -> cheats.put(
-                        id, report(node, id, 2, 7_000, "cheat" + event).at("/position")));
-                for (String id : IDS) {
-                    assertEquals(
-                            List.of(":1", ":1"),
-                            redis.send(List.of("HSET h" + id + " " + event + " 1", "EXPIREAT h" + id + " 4000000000")));
-                }
-                String cursor = node.get(BOARDS + "/a?limit=5").at("/next_cursor");
-                String page = node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body();
-                String outdated = node.get(BOARDS + "/hash?limit=5").at("/next_cursor");
-                String revoked = BOARDS + "/hash/revocations?cursor="
-                        + node.get(BOARDS + "/hash/revocations?limit=1").at("/next_cursor");
-                String older = round == 1
-                        ? ""
-                        : node.get(revoked).expect(200).json().path("entries").toString();
-                List<String> before = read(node, redis);
-
-                Splits.split(node, LIVE, founded << round);
-
-                assertEquals(before, read(node, redis));
-                if (round > 1) {
-                    assertEquals(
-                            older,
-                            node.get(revoked).expect(200).json().path("entries").toString());
-                }
-                assertEquals(
-                        page, node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body());
-                assertTrue(node.get(BOARDS + "/hash?cursor=" + outdated)
-                        .expect(400)
-                        .body()
-                        .contains("split"));
-                IDS.forEach(id -> assertTrue(report(node, id, 3, 30, event).isReplay(), id));
-                cheats.forEach((id, position) -> revoke(node, id, 2, position));
-                IDS.forEach(id -> node.get(BOARDS + "/" + id + "/revocations").has("/entries/0/from", cheats.get(id)));
+                playAndSplit(node, redis, founded, round);
             }
             IDS.forEach(id -> play(node, id, "last"));
             IDS.forEach(id -> assertEquals(scores(node, "a"), scores(node, id), id));
@@ -291,5 +253,43 @@ class LiveSplitIT {
         }
         node.get("/v1/users/u5/scores").expect(200).json().path("scores").forEach(one -> all.add(one.toString()));
         return all.stream().sorted().toList();
+    }
+
+    private static void playAndSplit(Client node, Redis redis, int founded, int round) throws IOException {
+        String event = "e" + round;
+        IDS.forEach(id -> play(node, id, event));
+        IDS.forEach(id ->
+                revoke(node, id, 1, report(node, id, 1, 5_000, "bot" + event).at("/position")));
+        Map<String, String> cheats = new TreeMap<>();
+        IDS.forEach(
+                id -> cheats.put(id, report(node, id, 2, 7_000, "cheat" + event).at("/position")));
+        for (String id : IDS) {
+            assertEquals(
+                    List.of(":1", ":1"),
+                    redis.send(List.of("HSET h" + id + " " + event + " 1", "EXPIREAT h" + id + " 4000000000")));
+        }
+        String cursor = node.get(BOARDS + "/a?limit=5").at("/next_cursor");
+        String page = node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body();
+        String outdated = node.get(BOARDS + "/hash?limit=5").at("/next_cursor");
+        String revoked = BOARDS + "/hash/revocations?cursor="
+                + node.get(BOARDS + "/hash/revocations?limit=1").at("/next_cursor");
+        String older = round == 1
+                ? ""
+                : node.get(revoked).expect(200).json().path("entries").toString();
+        List<String> before = read(node, redis);
+
+        Splits.split(node, LIVE, founded << round);
+
+        assertEquals(before, read(node, redis));
+        if (round > 1) {
+            assertEquals(
+                    older, node.get(revoked).expect(200).json().path("entries").toString());
+        }
+        assertEquals(page, node.get(BOARDS + "/a?limit=5&cursor=" + cursor).body());
+        assertTrue(
+                node.get(BOARDS + "/hash?cursor=" + outdated).expect(400).body().contains("split"));
+        IDS.forEach(id -> assertTrue(report(node, id, 3, 30, event).isReplay(), id));
+        cheats.forEach((id, position) -> revoke(node, id, 2, position));
+        IDS.forEach(id -> node.get(BOARDS + "/" + id + "/revocations").has("/entries/0/from", cheats.get(id)));
     }
 }
