@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups, restores and replays of a node whose money has split twice. */
@@ -125,34 +126,35 @@ class SplitBackupIT {
         assertEquals(BALANCES, TIMES.stream().map(SplitBackupIT::balances).toList());
     }
 
-    /** At the time of a child's first event, some of the others have none yet. */
-    @Test
-    void aTimeWithinASplitLosesNothing() throws IOException {
+    /** At the time of a child's first event, some of the others have none yet. Its parent's last one is paused. */
+    @ParameterizedTest
+    @CsvSource({"8001, -1", "8001, 0", "8002, 0", "8003, 0", "8004, 0"})
+    void aTimeWithinASplitLosesNothing(int child, int afterItsFirst) throws IOException {
         FileView data = new FileView(place.resolve("data"));
-        for (int child = 8001; child <= 8004; child++) {
-            LogReplay replay = new LogReplay(
-                    data, PartitionFiles.log(child), ReplayedFeatures.of(data).get(child), false);
-            List<Long> own = new ArrayList<>();
-            try (CommittedFrames frames = replay.frames()) {
-                for (var block = frames.next(); block.isPresent(); block = frames.next()) {
-                    replay.apply(block.get(), Long.MAX_VALUE, (newest, digest) -> {
-                        if (replay.ancestry().ends().size() == 2) {
-                            own.add(newest.timeNanos());
-                        }
-                    });
-                }
+        LogReplay replay = new LogReplay(
+                data, PartitionFiles.log(child), ReplayedFeatures.of(data).get(child), false);
+        List<Long> times = new ArrayList<>();
+        List<Integer> generations = new ArrayList<>();
+        try (CommittedFrames frames = replay.frames()) {
+            for (var block = frames.next(); block.isPresent(); block = frames.next()) {
+                replay.apply(block.get(), Long.MAX_VALUE, (newest, digest) -> {
+                    times.add(newest.timeNanos());
+                    generations.add(replay.ancestry().ends().size());
+                });
             }
-            String time = Instant.ofEpochSecond(0, own.get(0)).toString();
-            assertEquals(BALANCES.get(1), balances(time));
-            VerbRun.of("restore", "--from", at("copy"), "--data", at("within" + child), "--time", time)
-                    .done();
-            try (LocalNode node = new LocalNode(place.resolve("within" + child), SETTINGS)) {
-                Books books = new Books(node.client());
-                Splits.await(books.http(), "money", 4);
-                assertEquals(2 * ROUND, books.settled());
-                books.pay(0, 3 * ROUND, 1);
-                assertEquals(3 * ROUND, books.settled());
-            }
+        }
+        String time = Instant.ofEpochSecond(0, times.get(generations.indexOf(2) + afterItsFirst))
+                .toString();
+        String restored = "within" + child + afterItsFirst;
+        assertEquals(BALANCES.get(1), balances(time));
+        VerbRun.of("restore", "--from", at("copy"), "--data", at(restored), "--time", time)
+                .done();
+        try (LocalNode node = new LocalNode(place.resolve(restored), SETTINGS)) {
+            Books books = new Books(node.client());
+            Splits.await(books.http(), "money", 4);
+            assertEquals(2 * ROUND, books.settled());
+            books.pay(0, 3 * ROUND, 1);
+            assertEquals(3 * ROUND, books.settled());
         }
     }
 

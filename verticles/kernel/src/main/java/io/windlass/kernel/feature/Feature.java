@@ -124,7 +124,10 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
         return List.of();
     }
 
-    /** The commands that initialize a partition, given its committed state; often none. */
+    /**
+     * The commands that initialize a partition, given its committed state; often none. One that a restore can bring
+     * about must be a {@linkplain Command#isContinuation continuation}, since the partition may be paused.
+     */
     default List<Command<S>> genesis(S committed) {
         return List.of();
     }

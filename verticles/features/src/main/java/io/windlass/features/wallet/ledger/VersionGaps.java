@@ -64,6 +64,12 @@ public final class VersionGaps {
     /** Begins a gap. Sent by a restored node, possibly more than once. */
     @Message(value = 0x0161, format = 4)
     public record SkipVersions(int incarnation) implements WalletCommand, FreesSpace {
+        /** A node that is restored within a split opens only after this command. */
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
+
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {
             return state.versionGaps().due(incarnation).isEmpty()
