@@ -210,6 +210,11 @@ public final class FeatureMutants {
         }
 
         @Override
+        public <R> Optional<Rows<R>> foreignRows(RowType<R> type) {
+            return source.foreignRows(type);
+        }
+
+        @Override
         public ByteStore bytes() {
             return source.bytes();
         }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.features.wallet.PartitionParityProperties.Call;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.kernel.feature.contract.Seeds;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,6 +53,11 @@ class WalletSplitProperties {
                 if (step % 20 == 9) {
                     ofThePast(split).forEach(read -> lasting.put(read, ask(split, read)));
                 }
+                if (step % 20 == 19) {
+                    explanations(split).forEach(read -> lasting.put(read, ask(split, read)));
+                    // The clocks of the partitions differ, and a position stands for a time in the other stripes.
+                    Stream.of(whole, split).forEach(wallet -> wallet.pass(Duration.ofSeconds(1)));
+                }
             }
             Map<Call, String> before = present(split, calls);
             if (round < 2) {
@@ -93,9 +99,6 @@ class WalletSplitProperties {
                 new Call("GET /v1/balances/sum", Map.of("cut", cut)),
                 new Call("POST /v1/balances/query", Map.of("accounts", ACCOUNTS, "cut", List.of(cut.split(",", -1))))));
         for (String id : ACCOUNTS) {
-            Map<String, Object> account = members(wallet.answer(ACCOUNT, Map.of("account_id", id)));
-            reads.add(new Call(
-                    ACCOUNT + "/explain", Map.of("account_id", id, "at_position", account.get("last_position"))));
             Object cursor = members(wallet.answer(
                             ACCOUNT + "/statement", Map.of("account_id", id, "limit", "1", "order", "desc")))
                     .get("next_cursor");
@@ -168,5 +171,18 @@ class WalletSplitProperties {
     private static String payment(PartitionedWallet wallet, Call read) {
         String answer = ask(wallet, read);
         return answer.contains("SUCCEEDED") ? PRESENT.matcher(answer).replaceAll("") : "";
+    }
+
+    private static List<Call> explanations(PartitionedWallet wallet) {
+        return ACCOUNTS.stream()
+                .map(id -> new Call(
+                        ACCOUNT + "/explain",
+                        Map.of(
+                                "account_id",
+                                id,
+                                "at_position",
+                                members(wallet.answer(ACCOUNT, Map.of("account_id", id)))
+                                        .get("last_position"))))
+                .toList();
     }
 }

@@ -51,6 +51,11 @@ record StripeEvents(
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
         return state.find(account.name())
+                .filter(stripe -> lastVersion == 0
+                        || !state.heritage()
+                                .beganAfter(
+                                        stripe.profile().handle(),
+                                        place.versions().size()))
                 .<Finding<Wallets>>map(stripe -> lastVersion > stripe.standing().version()
                         ? new Finding.Found<>(Statement.AHEAD)
                         : new Finding.Traced<>(log -> read(log, stripe).andThen(part -> Lookup.done(found, part))))

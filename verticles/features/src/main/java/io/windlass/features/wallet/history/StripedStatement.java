@@ -11,7 +11,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +51,14 @@ final class StripedStatement implements Plan<Wallets> {
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
+        // After a split, a version is that of an ancestor.
         List<Long> last =
-                place.versions().size() == partitions ? place.versions() : Collections.nCopies(partitions, 0L);
+                place.versions().isEmpty() || partitions % place.versions().size() != 0
+                        ? List.of(0L)
+                        : place.versions();
         return Plan.readEach(
                         IntStream.range(0, partitions),
-                        index -> new StripeEvents(account, place, limit, last.get(index)))
+                        index -> new StripeEvents(account, place, limit, last.get(index * last.size() / partitions)))
                 .map(this::answer);
     }
 
@@ -73,7 +75,9 @@ final class StripedStatement implements Plan<Wallets> {
     private Answer answer(List<StripeEvents.Part> parts) {
         parts.forEach(this::add);
         if (hasVersions) {
-            versions = parts.stream().map(StripeEvents.Part::version).toList();
+            versions = place.versions().isEmpty()
+                    ? parts.stream().map(StripeEvents.Part::version).toList()
+                    : place.versions();
         }
         if (openedNanos >= place.toNanos()) {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);

@@ -109,4 +109,11 @@ public final class Heritage {
     public static int slot(long handle) {
         return (int) (handle >>> RowType.NUMBER_BITS);
     }
+
+    /** Whether a stripe has begun anew since the group had so many partitions. */
+    public boolean beganAfter(long handle, int partitions) {
+        return forks.newest()
+                .filter(fork -> fork.partitions() >> (fork.generation() - beginning(handle)) > partitions)
+                .isPresent();
+    }
 }
