@@ -11,11 +11,17 @@ import io.windlass.features.payment.state.Serials;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.groups.Take;
 import io.windlass.features.queue.state.Portion;
+import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.topic.Range;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.topics.AddLogs;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ClaimMessageIds;
+import io.windlass.features.queue.topics.CopyRanges;
+import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.StripingCommand;
@@ -36,6 +42,7 @@ import io.windlass.kernel.rule.CommandId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Requests that reach the events and answers which random ones miss. */
 final class ContractScripts {
@@ -55,6 +62,11 @@ final class ContractScripts {
             failABinaryMessage(run);
             called.live().submit(new SkipOffsets(1, new Topic.Id(0, "t")));
             called.live().submit(new BeginIncarnation(1));
+            called.live().submit(new AddLogs(2, 0, 4));
+            var gone = new Spreads.Change(1, new Topic.Id(0, "far"), Optional.empty(), TopicConfig.NONE);
+            called.live()
+                    .submit(new CopyRanges(
+                            new CopyTopics(1, 0, 2, List.of(gone)), List.of(List.of(new Range(0, 0, 4)))));
             return run;
         }
         if (feature instanceof WalletFeature wallet) {
