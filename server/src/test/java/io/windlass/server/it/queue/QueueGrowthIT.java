@@ -47,7 +47,7 @@ class QueueGrowthIT {
                 Splits.request(http, QUEUE, 3).expect(400).has("/errors/0/pointer", "/count");
                 String target = "--target=" + http.base();
                 assertEquals(
-                        "queue gets the partitions 2001, 2002",
+                        "queue would get the partitions 2001, 2002",
                         VerbRun.of("cluster", "split", QUEUE, "2", "--dry-run", target)
                                 .done()
                                 .output()
