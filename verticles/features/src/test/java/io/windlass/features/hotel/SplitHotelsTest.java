@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.lineage.Lineage;
 import java.time.Duration;
 import java.util.List;

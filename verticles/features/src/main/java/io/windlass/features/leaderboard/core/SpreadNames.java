@@ -3,7 +3,6 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Since;
 import java.util.List;

@@ -6,9 +6,7 @@ import io.windlass.kernel.answer.Rejection;
 public enum KeyRejection implements Rejection {
     WRONG_TYPE(1140, "WRONGTYPE Operation against a key holding the wrong kind of value"),
     NO_SUCH_KEY(1141, "no such key"),
-    CROSS_SLOT(
-            1142,
-            "CROSSSLOT Keys in request don't hash to the same slot: give them the same text in braces"),
+    CROSS_SLOT(1142, "CROSSSLOT Keys in request don't hash to the same slot: give them the same text in braces"),
     FIELD_NOT_INTEGER(1143, "hash value is not an integer"),
     FIELD_OUT_OF_RANGE(1144, "increment or decrement would overflow"),
     LEADERBOARD_CANNOT_EXPIRE(1145, "a leaderboard with settings or seasons cannot expire: delete it over HTTP");

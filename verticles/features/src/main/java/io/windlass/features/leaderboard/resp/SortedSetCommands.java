@@ -7,7 +7,6 @@ import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.core.PutScores.Entry;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
