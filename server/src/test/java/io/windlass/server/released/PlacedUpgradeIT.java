@@ -1,7 +1,6 @@
 package io.windlass.server.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.base.client.Await;
 import io.windlass.kernel.format.FormatFeature;
@@ -95,7 +94,13 @@ class PlacedUpgradeIT {
         LISTS.forEach(list -> http.get("/v1/" + list).expect(200));
         Await.untilAsserted(() -> http.get("/api/v1/query?query=count(up%7Bjob=%22windlass%22%7D)")
                 .has("/data/result/0/value/1", "3"));
-        running.values().forEach(server -> assertFalse(server.stderr().contains("cannot be read"), server::stderr));
+        running.forEach((number, server) -> assertEquals(
+                List.of(),
+                server.stderr()
+                        .lines()
+                        .filter(line -> line.contains("cannot be read"))
+                        .toList(),
+                "node " + number));
     }
 
     private Client client(int node) {
