@@ -1,5 +1,6 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -16,9 +17,10 @@ public record SpreadReaders() implements RowLookup<Topics, List<SpreadReaders.Re
     /** A group with an offset in a topic. */
     public record Reading(Topic.Id topic, String group) {}
 
-    /** Whether any topic is spread. */
+    /** Whether any topic is spread, and all nodes know this question. */
     public static boolean mayExist(SharedTable.Source tables) {
-        return !SpreadTopics.of(tables).names().isEmpty();
+        return tables.writes(ReviseQueue.FORMAT)
+                && !SpreadTopics.of(tables).names().isEmpty();
     }
 
     /** Asks all logs. */
