@@ -68,7 +68,7 @@ class PackageIT {
         try (RunningServer again = start(link, "groups.money.partitions=3")) {
             again.awaitReady();
             again.client().get("/v1/accounts/bank").expect(200);
-            String ignored = "groups.money.partitions=3 is ignored: the data directory has 2";
+            String ignored = "groups.money.partitions=3 is ignored: the group began with 2 partitions";
             assertTrue(again.stderr().contains(ignored), again::stderr);
         }
         try (RunningServer lost = start(link, "data.dir=windlass/data")) {
