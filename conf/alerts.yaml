@@ -224,12 +224,14 @@ groups:
           description: "From two thirds of the limit on, new things are refused. Raise the heap, or the part in memory.parts."
 
       - alert: WindlassPartitionNearlyFull
-        expr: avg_over_time(windlass_partition_utilization[15m]) > 0.8
+        expr: >
+          avg_over_time(windlass_partition_utilization[15m]) > 0.8
+          or avg_over_time(windlass_partition_utilization{resource="memory"}[15m]) > 0.5
         for: 15m
         labels: {severity: ticket}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
-          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance."
+          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance. A split of money needs a third of its memory free."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2

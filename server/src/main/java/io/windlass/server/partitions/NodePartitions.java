@@ -237,6 +237,7 @@ public final class NodePartitions {
         PartitionGroup group = config.groups().having(number).orElseThrow();
         HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
         replica.watch().whenBack(() -> maker.align(group));
+        forks.bequeath(partition.verticle());
         partition
                 .start(replica, openings::look)
                 .onSuccess(moved -> forks.delete(number))
@@ -372,7 +373,7 @@ public final class NodePartitions {
         return replicas(group).map(replica -> replica.watch().headroom()).toList();
     }
 
-    private Stream<HostedPartition> replicas(String group) {
+    Stream<HostedPartition> replicas(String group) {
         return all.values().stream()
                 .filter(partition -> partition.verticle().settings().group().equals(group))
                 .flatMap(partition -> partition.replica().stream());

@@ -68,10 +68,7 @@ public final class SplitDriver {
         Function<Stage, Future<?>> enter =
                 stage -> commands.submit(group.first(), mark.apply(stage)).compose(next -> advance(group, next));
         return switch (now.stage()) {
-            case REQUESTED ->
-                tell(group, Step.PREPARING)
-                        .compose(done -> tell(group, Step.DRAINING))
-                        .compose(done -> enter.apply(Stage.PAUSED));
+            case REQUESTED -> tell(group, Step.DRAINING).compose(done -> enter.apply(Stage.PAUSED));
             case PAUSED ->
                 tell(group, Step.DRAINING)
                         .compose(done -> commands.pause(group, mark.apply(Stage.PAUSED)))

@@ -20,9 +20,6 @@ public record SplitNotice(String group, int generation, Step step, String detail
         /** Only looks for a reason against the split. */
         @Code(0)
         CHECKING,
-        /** Makes snapshots, so that the children start fast. */
-        @Code(1)
-        PREPARING,
         /** Holds new requests, and answers when those in flight have ended. */
         @Code(2)
         DRAINING,
@@ -36,7 +33,7 @@ public record SplitNotice(String group, int generation, Step step, String detail
         @Code(5)
         FAILED,
         /** Forgets an earlier failure; the driver may be ahead of this notice. */
-        @Code(6)
+        @Code(1)
         REQUESTED;
 
         private static final StoredCodes<Step> CODES = StoredCodes.of(Step.class);

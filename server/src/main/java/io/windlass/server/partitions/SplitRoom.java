@@ -2,6 +2,7 @@ package io.windlass.server.partitions;
 
 import io.windlass.edge.disk.DiskBudget;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryBudget;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
@@ -9,12 +10,24 @@ import io.windlass.server.config.PartitionGroup;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
-/** The memory and disk that a node needs for a split. Each child loads all tables of its parent first. */
+/** The memory and disk that a node needs for a split. Each child counts with all tables of its parent first. */
 record SplitRoom(NodeConfig config, DiskBudget disk) {
     /** A child copies the open segment, and begins another. */
     private static final int SEGMENTS_NEEDED = 2;
 
-    /** What is missing to split {@code replicas} with tables of these bytes. Added logs load none, and take a share. */
+    /** A child of money has half of its parent's memory, and about three quarters of its tables. */
+    private static final double MONEY_UTILIZATION_MAX = 2.0 / 3;
+
+    /** The reason why the children of a replica would have no memory for new rows. */
+    static Optional<String> crowding(PartitionGroup group, double utilization) {
+        return group.kind() == GroupKind.MONEY && utilization >= MONEY_UTILIZATION_MAX
+                ? Optional.of(
+                        "has a partition that uses " + Math.round(100 * utilization)
+                                + " % of its memory, so its children could open no account: raise its heap until they are rebalanced")
+                : Optional.empty();
+    }
+
+    /** The room that {@code replicas} with tables of these bytes lack. Added logs load none, and take a share. */
     Optional<String> obstacle(PartitionGroup group, LongSummaryStatistics bytes, long replicas) {
         MemoryBudget memory = config.memory();
         long share = memory.pool(MemoryPart.QUEUE).limit() / (2L * group.partitions());

@@ -17,14 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Carries out on this node what the driver of a split tells all nodes. Used on the loop of the node's partitions. */
 final class SplitSteps {
-    private static final Duration PREPARE_TIME = Duration.ofSeconds(60);
     private static final Duration CALL_TIME = Duration.ofSeconds(1);
 
     /** Requests in flight get so long to end. */
@@ -111,7 +108,7 @@ final class SplitSteps {
                 .call(
                         node,
                         List.of(notice.encode()),
-                        notice.step() == SplitNotice.Step.PREPARING ? PREPARE_TIME : CALL_TIME,
+                        CALL_TIME,
                         bytes -> context.runOnContext(nothing ->
                                 answer.complete(bytes.map(why -> new String(why, StandardCharsets.UTF_8))
                                         .orElse("node " + node + " is down: start it, or remove it"))));
@@ -141,12 +138,15 @@ final class SplitSteps {
                                 group,
                                 partitions.tableBytes(group),
                                 replicas(group).count())
+                        .or(() -> partitions
+                                .replicas(group.name())
+                                .flatMap(one ->
+                                        SplitRoom.crowding(group, one.watch().memoryUtilization()).stream())
+                                .findFirst())
                         .or(() -> partitions.trouble().map(why -> "is not ready: " + why))
                         .map(this::named)
                         .orElse(""));
             case REQUESTED -> Future.succeededFuture("");
-            case PREPARING ->
-                Future.join(replicas(group).map(this::snapshot).toList()).map("");
             case DRAINING -> hold(group, notice).map("");
             case FORKING -> {
                 partitions.forks().fork(group, group.generation() + 1);
@@ -167,18 +167,6 @@ final class SplitSteps {
         return group.numbers().stream()
                 .flatMap(number -> partitions.partition(number).stream())
                 .filter(PartitionVerticle::isLocal);
-    }
-
-    private Future<Void> snapshot(PartitionVerticle partition) {
-        AtomicLong wanted = new AtomicLong(-1);
-        AtomicBoolean isDone = new AtomicBoolean();
-        return await(
-                PREPARE_TIME.dividedBy(2),
-                () -> isDone.get()
-                        || !partition.send(replica -> {
-                            wanted.compareAndSet(-1, replica.committed().sequence());
-                            isDone.set(replica.upkeep().requireSnapshot(wanted.get()));
-                        }));
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal notice renews the hold.

@@ -8,8 +8,10 @@ import io.windlass.edge.node.hosting.Directory;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.snapshot.Snapshots;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -249,14 +251,20 @@ public final class NodePartition {
                 view.placement().of(number).map(place -> place.target().get(0))));
     }
 
-    /** Ends the partition in a split; completes when the files of its replica are closed. */
-    public Future<Void> retire() {
+    /**
+     * Ends the partition in a split; completes when the files of its replica are closed, and its last rows are told.
+     */
+    public Future<Void> retire(Consumer<Snapshots.Subject> onRows) {
         isRetired = true;
         changing = home(changing.transform(any -> {
             Future<Void> ended = replica.map(HostedPartition::end).orElseGet(Future::succeededFuture);
             replica = Optional.empty();
-            verticle.retire(ended);
-            return ended;
+            return verticle.retire(ended)
+                    .map(rows -> {
+                        rows.ifPresent(onRows);
+                        return rows;
+                    })
+                    .mapEmpty();
         }));
         return changing;
     }

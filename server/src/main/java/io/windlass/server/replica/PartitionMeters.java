@@ -27,6 +27,8 @@ public final class PartitionMeters {
     private static final Duration SYNC_MAX = Duration.ofSeconds(1);
 
     private volatile long tableBytes;
+    private volatile long lastingBytes;
+    private volatile LongSupplier openingBytes = () -> Long.MAX_VALUE;
     private volatile boolean isWritable = true;
     private final Map<Integer, Counter> events = new HashMap<>();
     private final Map<String, Counter> businessEvents = new HashMap<>();
@@ -133,7 +135,8 @@ public final class PartitionMeters {
     }
 
     /** Records the memory use of the tables. */
-    void memory(long bytesOfTables) {
+    void memory(long bytesOfTables, long lasting) {
+        lastingBytes = lasting;
         tableBytes = bytesOfTables;
     }
 
@@ -197,10 +200,14 @@ public final class PartitionMeters {
                 .register(registry);
     }
 
-    /** The partition has stopped and will be started again. */
-    /** Registers the shares in use; {@code openingBytes} is the size of the tables at which nothing new is created. */
-    public void watchUtilization(LongSupplier openingBytes, DoubleSupplier disk) {
-        utilization.register(registry, number, () -> (double) tableBytes / openingBytes.getAsLong(), disk);
+    /** Registers the shares in use; {@code opening} is the size of the tables at which nothing new is created. */
+    public void watchUtilization(LongSupplier opening, DoubleSupplier disk) {
+        openingBytes = opening;
+        utilization.register(registry, number, this::memoryUtilization, disk);
+    }
+
+    double memoryUtilization() {
+        return (double) lastingBytes / openingBytes.getAsLong();
     }
 
     Utilization utilization() {
@@ -211,6 +218,7 @@ public final class PartitionMeters {
         cuts.increment();
     }
 
+    /** The partition has stopped and will be started again. */
     void failed() {
         failures.increment();
     }

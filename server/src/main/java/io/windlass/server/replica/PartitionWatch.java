@@ -83,7 +83,7 @@ public final class PartitionWatch extends FileNews {
 
     /** Gives back the memory and the meters of a replica that has ended for good. */
     void close() {
-        memory(0);
+        memory(0, 0);
         meters.close();
     }
 
@@ -100,6 +100,11 @@ public final class PartitionWatch extends FileNews {
     /** The memory that the partition's tables hold, in bytes. Any thread. */
     public long tableBytes() {
         return tableBytes;
+    }
+
+    /** The used share of the memory for new rows. Any thread. */
+    public double memoryUtilization() {
+        return meters.memoryUtilization();
     }
 
     /** The room that the partition has left. Any thread. */
@@ -174,10 +179,10 @@ public final class PartitionWatch extends FileNews {
     }
 
     @Override
-    public void memory(long bytes) {
+    public void memory(long bytes, long lasting) {
         tables.acquire(bytes - tableBytes);
         tableBytes = bytes;
-        meters.memory(bytes);
+        meters.memory(bytes, lasting);
     }
 
     @Override

@@ -267,7 +267,7 @@ public final class Machine implements PartitionObserver {
     }
 
     @Override
-    public void memory(long bytes) {
+    public void memory(long bytes, long lasting) {
         mostMemory = Math.max(mostMemory, bytes);
         memoryBytes = bytes;
     }

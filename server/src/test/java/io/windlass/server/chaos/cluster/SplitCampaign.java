@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class SplitCampaign {
     private static final String USAGE = "usage: scripts/chaos split [--seed S]";
-    private static final List<String> STAGES = List.of("requested", "preparing", "draining", "forking");
+    private static final List<String> STAGES = List.of("requested", "draining", "forking");
     private static final int CLIENTS = 2;
     private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -128,7 +128,8 @@ public final class SplitCampaign {
     }
 
     private void split(String group, int count) throws IOException {
-        String stage = stages.remove(0);
+        Collections.rotate(stages, 1);
+        String stage = stages.get(0);
         int victim = 1 + random.nextInt(nodes);
         Client node = cluster.client(victim);
         Await.until(() -> Splits.request(node, group, count), got -> got.status() != 503)

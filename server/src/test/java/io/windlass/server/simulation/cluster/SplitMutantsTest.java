@@ -33,19 +33,19 @@ class SplitMutantsTest {
                                     "server/src/main/java/io/windlass/server/partitions/SplitDriver.java",
                                     "drained.failed() ? Stage.ABORTING : Stage.DECIDED",
                                     "Stage.DECIDED")
-                            .tryingFirst(64),
-                    "split: "),
+                            .tryingFirst(30),
+                    "a row is missing"),
             new Planted(
                     "a paused partition takes new commands",
                     new SourceMutant(
                                     KERNEL + "partition/Inbox.java",
                                     "isPaused.getAsBoolean() && !item.isContinuation()",
                                     "false")
-                            .tryingFirst(19),
+                            .tryingFirst(9),
                     ""),
             new Planted(
                     "both children keep an account",
-                    new SourceMutant(HERITAGE, "accounts.change(handle, AccountRow.LEAVING);", ""),
+                    new SourceMutant(HERITAGE, "departed.add(handle);", ""),
                     "other accounts"),
             new Planted(
                     "both children keep the money of a stripe",

@@ -14,6 +14,7 @@ import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.kernel.snapshot.Snapshots;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.partitions.SplitDriver;
@@ -28,8 +29,10 @@ import io.windlass.server.simulation.wallet.Ledger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -39,6 +42,8 @@ import java.util.stream.IntStream;
  * meet paused partitions. A node forks between two processes, by a copy of its files that no crash interrupts.
  */
 final class Splitter {
+    private static final int INHERITING_PERCENT = 75;
+    private static final int CUT_OFF_PERCENT = 15;
     private static final long LOOK_NANOS = 50 * Scheduler.MILLI;
     private static final long CALL_NANOS = 4 * Scheduler.SECOND;
 
@@ -57,6 +62,9 @@ final class Splitter {
 
     private final int strikePercent;
     private boolean isAsking;
+
+    /** Until then, no command of a driver reaches the highest partition. */
+    private long cutOffUntilNanos;
 
     Splitter(Scheduler scheduler, Chance chance, Cluster cluster, Accidents accidents, List<Ledger> ledgers) {
         this.scheduler = scheduler;
@@ -101,7 +109,10 @@ final class Splitter {
         }
         if (!isDone() && !isAsking && left.getAsInt() <= moments.get(generation(ledgers))) {
             isAsking = true;
-            request(List.copyOf(ledgers)).onComplete(any -> scheduler.after(10 * LOOK_NANOS, () -> isAsking = false));
+            request(List.copyOf(ledgers)).onComplete(any -> {
+                cutOffUntilNanos = chance.percent(CUT_OFF_PERCENT) ? scheduler.now() + 10 * LOOK_NANOS : 0;
+                scheduler.after(10 * LOOK_NANOS, () -> isAsking = false);
+            });
         }
     }
 
@@ -129,6 +140,7 @@ final class Splitter {
         scheduler.after(
                 latency(),
                 () -> cluster.decider(partition)
+                        .filter(any -> isReachable(partition))
                         .ifPresentOrElse(
                                 life -> life.post(leader -> leader.submit(
                                         FormatFeature.ONLY,
@@ -136,6 +148,10 @@ final class Splitter {
                                         answer -> scheduler.after(latency(), () -> reply.tryComplete(answer)))),
                                 failure));
         return reply.future();
+    }
+
+    private boolean isReachable(Ledger partition) {
+        return scheduler.now() >= cutOffUntilNanos || ledgers.indexOf(partition) < Math.max(1, ledgers.size() - 1);
     }
 
     private long latency() {
@@ -155,10 +171,6 @@ final class Splitter {
                 ledgers.addAll(children);
             }
             fork(node, children(node.ledgers()));
-        } else if (notice.step() == SplitNotice.Step.PREPARING && chance.percent(50)) {
-            lives(node)
-                    .forEach(life -> life.post(here ->
-                            here.upkeep().requireSnapshot(here.committed().sequence())));
         }
     }
 
@@ -185,9 +197,20 @@ final class Splitter {
                         .toList())
                 .onSuccess(all -> scheduler.after(chance.nanos(LOOK_NANOS), () -> {
                     if (process.isRunning()) {
+                        Map<Integer, Snapshots.Subject> rows = new HashMap<>();
+                        for (Life parent : lives(node)) {
+                            int number = parent.partition().committed().partition();
+                            parent.partition()
+                                    .upkeep()
+                                    .lastRows()
+                                    .filter(any -> chance.percent(INHERITING_PERCENT))
+                                    .ifPresent(last -> Lineage.descendants(number, generation(children))
+                                            .forEach(child -> rows.put(child, last)));
+                        }
                         node.end(false);
                         share(node.disk(), node.ledgers(), children);
                         node.host(children);
+                        node.inherit(rows);
                         cluster.boot(node);
                         accidents.mayStrike(node, 2 * strikePercent);
                     }

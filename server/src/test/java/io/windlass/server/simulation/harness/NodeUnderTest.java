@@ -16,6 +16,7 @@ import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.kernel.snapshot.Snapshots;
 import io.windlass.server.simulation.wallet.Ledger;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
@@ -52,6 +53,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
     private SimulatedLoop raftLoop;
     private RaftRounds rounds;
     private int boots;
+    private Map<Integer, Snapshots.Subject> inherited = Map.of();
 
     /** A machine that is off, with an empty disk. */
     public NodeUnderTest(
@@ -85,6 +87,11 @@ public final class NodeUnderTest implements Service, Caller.Site {
         for (Ledger ledger : ledgers) {
             witnesses.add(new Witness(name(), ledger, new Shelf(disk, ledger.partition(), excuses), excuses, trace));
         }
+    }
+
+    /** Gives the partitions of the next boot the rows of their parents. */
+    public void inherit(Map<Integer, Snapshots.Subject> rows) {
+        inherited = rows;
     }
 
     /** The models of its partitions, which may have split on other nodes. */
@@ -222,7 +229,10 @@ public final class NodeUnderTest implements Service, Caller.Site {
             Life life = life(witness, world, raft);
             lives.add(life);
             partitions.add(partition(life, features, world, raft));
+            Optional.ofNullable(inherited.get(number))
+                    .ifPresent(partitions.get(partitions.size() - 1).upkeep()::inherit);
         }
+        inherited = Map.of();
         for (int i = 0; i < lives.size(); i++) {
             lives.get(i).begin(partitions.get(i), begun::ready);
             lives.get(i).stirred(guests);

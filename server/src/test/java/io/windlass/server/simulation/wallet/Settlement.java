@@ -85,10 +85,8 @@ public final class Settlement {
         int partition = ledger.partition();
         Map<Long, BigInteger> posted = new HashMap<>();
         cut.forEach(AccountRow.ROWS, row -> {
-            if (!row.hasLeft()) {
-                posted.put(row.handle(), BigInteger.valueOf(row.standing().posted()));
-                sums.merge(new Debt(partition, partition, row.currency()), posted.get(row.handle()), BigInteger::add);
-            }
+            posted.put(row.handle(), BigInteger.valueOf(row.standing().posted()));
+            sums.merge(new Debt(partition, partition, row.currency()), posted.get(row.handle()), BigInteger::add);
         });
         Violation.unless(
                 posted.equals(ledger.balances().accounts().stream()

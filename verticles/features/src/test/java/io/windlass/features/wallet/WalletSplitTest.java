@@ -6,14 +6,17 @@ import static io.windlass.features.wallet.PartitionedWallet.home;
 import static io.windlass.features.wallet.PartitionedWallet.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.AccountRow;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.table.Tables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +83,29 @@ class WalletSplitTest {
 
     private void pay(String id, String to) {
         IntStream.range(0, 70).forEach(i -> wallet.transfer(id + i, "bank", to, "1.00"));
+    }
+
+    @Test
+    void aChildFreesTheRowsAndTheMetadataOfItsSibling() {
+        PartitionedWallet one = new PartitionedWallet(1).funded();
+        for (int i = 0; i < 4_000; i++) {
+            one.open("user-" + i, "customer", "metadata", Map.of("note", "n".repeat(1_000)));
+        }
+        long parent = one.at(1).tables().memoryBytes();
+
+        one.split();
+
+        long accounts = 0;
+        for (int child = 1; child <= 2; child++) {
+            Tables tables = one.at(child).tables();
+            assertTrue(tables.memoryBytes() < parent * 0.7, tables.memoryBytes() + " of " + parent);
+            accounts += tables.committed().rows(AccountRow.ROWS).count();
+        }
+        assertEquals(4_005, accounts);
+        has(one.read("user-3999", ""), "n".repeat(1_000));
+        has(one.read("bank", "/statement"), in(1), in(2), in(3), in(4));
+        has(one.open("late", "customer"), "'account_id':'late'");
+        one.checkRest();
     }
 
     @Test

@@ -44,7 +44,7 @@ public final class SplitState {
 
     /** The stages of one attempt, in their order. */
     public enum Stage implements StoredCode {
-        /** The nodes prepare, and commands are still decided. */
+        /** The nodes hold new requests, and commands are still decided. */
         REQUESTED(1),
         PAUSED(2),
         DECIDED(3),

@@ -311,6 +311,7 @@ public final class Partition implements Consensus.Listener {
             return;
         }
         phase = Phase.STOPPED;
+        upkeep.failed();
         inFlight.drop();
         builder.chain.release();
         decider.stop();

@@ -103,6 +103,30 @@ public final class Snapshots {
         return Optional.empty();
     }
 
+    /**
+     * Fills empty tables with the last rows of the parent in a split, whose files this partition has.
+     *
+     * @return where those rows stand, or empty if the tables are still empty
+     */
+    public Optional<Loaded> inherit(Subject parent, Tables tables, Warnings warnings) throws IOException {
+        try {
+            Manifest manifest = manifest(parent);
+            begin(manifest, tables);
+            tables.inherit(parent.cut());
+            Manifest.require(tables.digest() == manifest.digest(), "the parent's rows have another digest");
+            tables.settled();
+            Set<SealedFileInfo> needed = named();
+            needed.addAll(manifest.holdings());
+            archive.keepOnly(needed);
+            return Optional.of(Loaded.of(manifest));
+        } catch (IOException | RuntimeException e) {
+            tables.clear();
+            archive.close();
+            warnings.unusable(parent.moment().sequence(), e);
+            return Optional.empty();
+        }
+    }
+
     /** Fails if no snapshot is usable and the log has been trimmed. */
     private void refuseIfNeeded(List<String> problems) throws IOException {
         LogSettings settings = log.settings();
@@ -211,9 +235,13 @@ public final class Snapshots {
 
     private void load(Manifest manifest, long sequence, Tables tables) throws IOException {
         manifest.mustBe(partition, sequence);
-        archive.open(manifest.holdings());
-        tables.ageing().begin(manifest.holdings(), archive::filters);
+        begin(manifest, tables);
         files.fill(tables, manifest);
         tables.settled();
+    }
+
+    private void begin(Manifest manifest, Tables tables) throws IOException {
+        archive.open(manifest.holdings());
+        tables.ageing().begin(manifest.holdings(), archive::filters);
     }
 }

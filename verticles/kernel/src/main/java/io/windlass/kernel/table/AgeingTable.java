@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An ageing table: its rows in memory, and the metadata and filters of its files.
@@ -114,8 +115,8 @@ final class AgeingTable<R> implements Table<R> {
     }
 
     @Override
-    public void load(LongBuffer saved) {
-        rows.load(saved);
+    public void load(Consumer<Chunks> filler) {
+        rows.load(filler);
     }
 
     @Override

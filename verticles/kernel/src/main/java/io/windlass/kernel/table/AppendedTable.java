@@ -1,7 +1,6 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
-import java.nio.LongBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Optional;
@@ -108,9 +107,9 @@ final class AppendedTable<R> implements Table<R> {
     }
 
     @Override
-    public void load(LongBuffer saved) {
+    public void load(Consumer<Chunks> filler) {
         flags.committed();
-        chunks.load(saved);
+        filler.accept(chunks);
         for (long at = committedCount; at < chunks.count(); at++) {
             int row = Chunks.number(at);
             digest += rowDigest.of(chunks.chunk(row), chunks.offset(row));
@@ -246,6 +245,11 @@ final class AppendedTable<R> implements Table<R> {
         @Override
         public long touch(Key key) {
             return touchHash(key.hashCode());
+        }
+
+        @Override
+        public long wordAt(int row, int index) {
+            return chunks.chunk(row)[chunks.offset(row) + index];
         }
 
         @Override

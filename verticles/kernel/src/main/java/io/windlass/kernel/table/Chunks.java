@@ -98,6 +98,27 @@ final class Chunks {
         return chunks[chunk];
     }
 
+    /** Overwrites the row {@code to} with the row {@code from}. */
+    void copy(int from, int to) {
+        System.arraycopy(chunk(from), offset(from), writable(to), offset(to), words);
+    }
+
+    /** Fills a row with zeros, and returns its chunk. */
+    long[] erase(int number) {
+        long[] chunk = writable(number);
+        Arrays.fill(chunk, offset(number), offset(number) + words, 0);
+        return chunk;
+    }
+
+    /** Begins with {@code rows} rows in chunks that others may read too. */
+    void adopt(long[][] shared, int rows) {
+        Invariant.hold(count == 0, "a table with rows adopts others");
+        chunks = Arrays.copyOf(shared, Math.max(chunks.length, Integer.highestOneBit(shared.length) * 2));
+        ownedSince = new int[chunks.length];
+        cuts++;
+        count = rows;
+    }
+
     /** Appends rows from a snapshot. */
     void load(LongBuffer rows) {
         while (rows.hasRemaining()) {

@@ -1,10 +1,9 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
-import java.nio.LongBuffer;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /** The committed rows of one table with the sum of their hashes, see {@link RowDigest}. */
@@ -143,8 +142,7 @@ final class CommittedTable<R> implements Rows<R> {
         digest -= rowDigest.of(chunk, at);
         index.remove(row);
         if (type.isNumbered()) {
-            Arrays.fill(chunk, at, at + words, 0);
-            chunk[at] = NumberedIndex.ended(row);
+            numbered().end(row);
             ended++;
         } else {
             fill(row, chunks.last());
@@ -158,14 +156,14 @@ final class CommittedTable<R> implements Rows<R> {
             return;
         }
         index.move(last, row);
-        copy(last, chunks.writable(row), chunks.offset(row));
+        chunks.copy(last, row);
         if (follower.isPresent()) {
             follower.get().moves(last, row, chunks.chunk(row), chunks.offset(row));
         }
     }
 
     private boolean isEnded(int row) {
-        return ended > 0 && NumberedIndex.isEnded(type, row, chunks.chunk(row)[chunks.offset(row)]);
+        return ended > 0 && NumberedIndex.isEnded(type, chunks.chunk(row)[chunks.offset(row)]);
     }
 
     @Override
@@ -310,8 +308,23 @@ final class CommittedTable<R> implements Rows<R> {
 
     @Override
     public long nextNumber() {
+        return numbered().nextNumber();
+    }
+
+    @Override
+    public void retain(LongPredicate keeps) {
+        Invariant.hold(follower.isEmpty(), "a view holds the positions of these rows");
+        flags.committed();
+        ended = numbered().retain(row -> {
+            boolean stays = keeps.test(wordAt(row, 0));
+            digest -= stays ? 0 : rowDigest.of(chunks.chunk(row), chunks.offset(row));
+            return stays;
+        });
+    }
+
+    private NumberedIndex numbered() {
         Invariant.hold(type.isNumbered(), "rows of this table have no numbers");
-        return chunks.count() + 1;
+        return (NumberedIndex) index;
     }
 
     @Override
@@ -342,18 +355,18 @@ final class CommittedTable<R> implements Rows<R> {
         index.reserve(rows);
     }
 
-    /** Appends rows from a snapshot. */
-    void load(LongBuffer saved) {
+    /** See {@link Table#load}. */
+    void load(Consumer<Chunks> filler) {
         int from = chunks.next();
-        chunks.load(saved);
+        filler.accept(chunks);
         for (int row = from; row < chunks.next(); row++) {
             long[] chunk = chunks.chunk(row);
             int at = chunks.offset(row);
-            if (NumberedIndex.isEnded(type, row, chunk[at])) {
+            index.add(row);
+            if (NumberedIndex.isEnded(type, chunk[at])) {
                 ended++;
             } else {
                 digest += rowDigest.of(chunk, at);
-                index.add(row);
                 enters(row);
             }
         }

@@ -69,4 +69,12 @@ public final class Cut {
     public boolean has(RowType<?> type) {
         return tables.containsKey(type.name());
     }
+
+    FrozenTable table(String name) {
+        return tables.get(name);
+    }
+
+    FrozenBytes byteStore() {
+        return bytes;
+    }
 }

@@ -51,9 +51,23 @@ final class FrozenTable {
 
     <R> void forEach(RowType<R> type, Consumer<R> reader) {
         for (int row = 0; row < count; row++) {
-            if (!NumberedIndex.isEnded(type, row, chunk(row)[offset(row)])) {
+            if (!NumberedIndex.isEnded(type, chunk(row)[offset(row)])) {
                 reader.accept(type.read(chunk(row), offset(row)));
             }
+        }
+    }
+
+    /** Fills an empty table. An ageing one gets a copy, since it reuses its chunks. */
+    void passTo(Table<?> heir) {
+        heir.reserve(count);
+        heir.load(heir.type().isAgeing() ? this::copyTo : target -> target.adopt(chunks, count));
+    }
+
+    private void copyTo(Chunks target) {
+        for (int row = 0; row < count; ) {
+            int adjacent = Math.min(count - row, Chunks.ROWS - ((skipped + row) & Chunks.MASK));
+            target.load(LongBuffer.wrap(chunk(row), offset(row), adjacent * words));
+            row += adjacent;
         }
     }
 

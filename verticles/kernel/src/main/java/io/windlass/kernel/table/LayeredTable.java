@@ -1,6 +1,6 @@
 package io.windlass.kernel.table;
 
-import java.nio.LongBuffer;
+import java.util.function.Consumer;
 
 /** A table whose rows change: a layer of decided rows lies over the committed ones. */
 final class LayeredTable<R> implements Table<R> {
@@ -70,8 +70,8 @@ final class LayeredTable<R> implements Table<R> {
     }
 
     @Override
-    public void load(LongBuffer saved) {
-        committed.load(saved);
+    public void load(Consumer<Chunks> filler) {
+        committed.load(filler);
     }
 
     @Override

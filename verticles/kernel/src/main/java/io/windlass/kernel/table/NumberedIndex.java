@@ -1,16 +1,19 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
+import java.util.function.IntPredicate;
 
 /**
- * The index of a {@link RowType#isNumbered numbered} table. The key contains the row's position, so
- * it needs no search and no memory.
+ * The index of a {@link RowType#isNumbered numbered} table. The key contains the row's number, which
+ * is its position until the table is {@linkplain #retain compacted}. So it needs no search.
  */
 final class NumberedIndex implements RowIndex {
     private static final String STRAY = "a row's position does not match its key";
     private static final long NUMBER_MASK = (1L << RowType.NUMBER_BITS) - 1;
+    private static final long NUMBER_MAX = 1 << 30;
 
     private final Chunks rows;
+    private NumberGaps gaps = new NumberGaps();
 
     NumberedIndex(Chunks rows) {
         this.rows = rows;
@@ -48,9 +51,15 @@ final class NumberedIndex implements RowIndex {
         return 0;
     }
 
+    /** The row may be a tombstone. A higher number than the next one leaves a gap. */
     @Override
     public void add(int row) {
-        Invariant.hold(numbered(first(row)) == row, STRAY);
+        long number = number(row);
+        long next = row + 1L + gaps.count();
+        Invariant.hold(next <= number && number <= NUMBER_MAX, STRAY);
+        for (; next < number; next++) {
+            gaps.add(next - 1);
+        }
     }
 
     /** Nothing to do: the row's tombstone matches no key. */
@@ -62,17 +71,50 @@ final class NumberedIndex implements RowIndex {
         throw new Invariant(STRAY);
     }
 
-    /** Nothing to do: this index has no storage. */
+    /** Nothing to do: this index has no slots. */
     @Override
     public void reserve(int count) {}
 
-    /** Nothing to do: this index has no storage. */
     @Override
-    public void clear() {}
+    public void clear() {
+        gaps = new NumberGaps();
+    }
 
     @Override
     public long memoryBytes() {
-        return 0;
+        return gaps.memoryBytes();
+    }
+
+    long nextNumber() {
+        return rows.count() + gaps.count() + 1;
+    }
+
+    /**
+     * Moves the rows that {@code keeps} chooses by position over the others and the tombstones. The last row stays as a
+     * tombstone, which keeps the next number.
+     *
+     * @return the number of tombstones that are left
+     */
+    int retain(IntPredicate keeps) {
+        int last = rows.next() - 1;
+        int kept = 0;
+        int tombstones = 0;
+        clear();
+        for (int row = 0; row <= last; row++) {
+            boolean stays = !isTombstone(first(row)) && keeps.test(row);
+            if (stays || row == last) {
+                rows.copy(row, kept);
+                if (!stays) {
+                    end(kept);
+                    tombstones++;
+                }
+                add(kept++);
+            }
+        }
+        while (rows.count() > kept) {
+            rows.removeLast();
+        }
+        return tombstones;
     }
 
     /** Fails unless a key has this number. */
@@ -80,18 +122,28 @@ final class NumberedIndex implements RowIndex {
         Invariant.hold((key & NUMBER_MASK) == number, STRAY);
     }
 
-    /** The tombstone that replaces the first word of a removed row. It matches no key. */
-    static long ended(int row) {
-        return -(row + 1L);
+    /** Replaces a row by its tombstone: the negative number, which matches no key, and zeros. */
+    void end(int row) {
+        long tombstone = -number(row);
+        rows.erase(row)[rows.offset(row)] = tombstone;
     }
 
-    /** Whether {@code first} is the tombstone of {@code row}. */
-    static boolean isEnded(RowType<?> type, int row, long first) {
-        return type.isNumbered() && first == ended(row);
+    private long number(int row) {
+        long first = first(row);
+        return isTombstone(first) ? -first : first & NUMBER_MASK;
     }
 
-    private static long numbered(long word) {
-        return (word & NUMBER_MASK) - 1;
+    /** Whether the first word of a row is a tombstone. */
+    static boolean isEnded(RowType<?> type, long first) {
+        return type.isNumbered() && isTombstone(first);
+    }
+
+    private static boolean isTombstone(long first) {
+        return first < 0 && first >= -NUMBER_MAX;
+    }
+
+    private long numbered(long word) {
+        return gaps.row((word & NUMBER_MASK) - 1);
     }
 
     private long first(int row) {

@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * The rows of one table as one reader sees them: decided or committed. Used on the partition's loop
@@ -82,6 +83,14 @@ public interface Rows<R> {
     /** The number for the next row of a numbered table. Numbers of removed rows are not reused. */
     default long nextNumber() {
         throw new Invariant("rows of this table have no numbers");
+    }
+
+    /**
+     * Removes the rows of a numbered table whose keys {@code keeps} refuses, and frees their memory. The others change
+     * their positions.
+     */
+    default void retain(LongPredicate keeps) {
+        throw new Invariant("only committed rows of a numbered table are compacted");
     }
 
     /**

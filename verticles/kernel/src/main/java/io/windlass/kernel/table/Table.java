@@ -1,6 +1,6 @@
 package io.windlass.kernel.table;
 
-import java.nio.LongBuffer;
+import java.util.function.Consumer;
 
 /**
  * One table of a partition: its committed rows, and the leader's uncommitted changes.
@@ -49,8 +49,8 @@ interface Table<R> {
     /** Reserves capacity for a total of {@code rows} rows. */
     void reserve(int rows);
 
-    /** Appends committed rows from a snapshot. */
-    void load(LongBuffer saved);
+    /** Takes the committed rows that {@code filler} appends. */
+    void load(Consumer<Chunks> filler);
 
     /** Removes all rows. */
     void clear();

@@ -205,7 +205,15 @@ public final class Tables {
         Invariant.hold(type.wordsIn(1) <= words && words <= type.words(), "saved rows are of another width");
         LongBuffer rows =
                 ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
-        target.load(words == type.words() ? rows : widened(rows, words, type.words()));
+        target.load(chunks -> chunks.load(words == type.words() ? rows : widened(rows, words, type.words())));
+    }
+
+    /** Fills these empty tables with a cut of tables of the same types. They share its rows until they change them. */
+    public void inherit(Cut cut) {
+        tables.forEach((name, table) -> cut.table(name).passTo(table));
+        List<CutPart> parts = new ArrayList<>();
+        cut.byteStore().addTo(parts);
+        parts.forEach(part -> part.pieces().forEach(piece -> committedBytes.load(piece.get())));
     }
 
     private static LongBuffer widened(LongBuffer rows, int savedWords, int words) {

@@ -13,6 +13,7 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.RaftSettings;
+import io.windlass.kernel.snapshot.Snapshots;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,6 +51,7 @@ public final class PartitionVerticle extends VerticleBase {
     private volatile Consumer<Partition> onCommit = partition -> {};
     private volatile Optional<String> failure = Optional.empty();
     private volatile boolean hasEnded;
+    private volatile Optional<Snapshots.Subject> inherited = Optional.empty();
     private boolean isStopping;
 
     /**
@@ -169,13 +171,25 @@ public final class PartitionVerticle extends VerticleBase {
         });
     }
 
-    /** Ends the partition for good: its children take its place once its replica has {@code ended}. Any thread. */
-    public void retire(Future<Void> ended) {
+    /**
+     * Ends the partition for good: its children take its place once its replica has {@code ended}. Any thread.
+     *
+     * @return completes with the rows that they {@link #inherit}
+     */
+    public Future<Optional<Snapshots.Subject>> retire(Future<Void> ended) {
         hasEnded = true;
         context.runOnContext(nothing -> gate.committed(Long.MAX_VALUE));
-        // The children need its memory, once its mailbox is empty.
-        ended.onSuccess(done ->
-                context.runOnContext(nothing -> vertx.setTimer(DRAIN_MILLIS, timer -> run = Optional.empty())));
+        return ended.compose(done -> onLoop(() -> {
+            // The children need its memory, once its mailbox is empty.
+            vertx.setTimer(DRAIN_MILLIS, timer -> run = Optional.empty());
+            return Future.succeededFuture(
+                    run.flatMap(last -> last.partition().upkeep().lastRows()));
+        }));
+    }
+
+    /** Gives the next replica the rows of the parent whose files it has. Any thread, before {@link #attach}. */
+    public void inherit(Snapshots.Subject rows) {
+        inherited = Optional.of(rows);
     }
 
     /** See {@link Partition#isDivided}. Called on the partition's loop. */
@@ -188,8 +202,8 @@ public final class PartitionVerticle extends VerticleBase {
         return hasEnded;
     }
 
-    private Future<Void> onLoop(Supplier<Future<Void>> work) {
-        Promise<Void> done = Promise.promise();
+    private <T> Future<T> onLoop(Supplier<Future<T>> work) {
+        Promise<T> done = Promise.promise();
         context.runOnContext(nothing -> work.get().onComplete(done));
         return done.future();
     }
@@ -217,6 +231,8 @@ public final class PartitionVerticle extends VerticleBase {
                 own.member());
         run = Optional.of(next);
         hasReplica = true;
+        inherited.ifPresent(next.partition().upkeep()::inherit);
+        inherited = Optional.empty();
         next.start();
     }
 

@@ -33,7 +33,7 @@ public sealed interface AccountEvent extends WalletEvent {
 
         @Override
         default Answer answer(Wallets state, Moment moment) {
-            AccountProfile profile = state.account(change().handle()).profile();
+            AccountProfile profile = state.profile(change().handle());
             return Answer.done(AccountDocument.of(state, profile, change().after(), moment.sequence(), moment));
         }
     }
@@ -157,7 +157,7 @@ public sealed interface AccountEvent extends WalletEvent {
 
         @Override
         public Command<Wallets> cause(Wallets state) {
-            AccountProfile profile = state.account(change.handle()).profile();
+            AccountProfile profile = state.profile(change.handle());
             Currency currency = state.currency(profile.currency());
             return new AccountCommand.SetLimit(
                     change.target(state), currency.format(change.after().overdraftLimit()));

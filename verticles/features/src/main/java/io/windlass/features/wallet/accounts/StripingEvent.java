@@ -63,7 +63,7 @@ public sealed interface StripingEvent extends WalletEvent {
         /** Only a closing begins with this event. */
         @Override
         public Command<Wallets> cause(Wallets state) {
-            int tenant = state.account(handle).profile().tenant();
+            int tenant = state.tenantOf(handle);
             return new AccountCommand.CloseAccount(
                     new AccountCommand.Target(tenant, AccountCommand.ANY_VERSION, state.idOf(handle)));
         }

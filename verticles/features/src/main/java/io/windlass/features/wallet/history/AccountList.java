@@ -6,6 +6,7 @@ import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
@@ -115,16 +116,17 @@ public final class AccountList implements Plan<Wallets> {
             long[] numbers = candidates(state).limit(LOOKED_AT + 1).toArray();
             for (int i = 0; i < Math.min(LOOKED_AT, numbers.length); i++) {
                 long number = numbers[i];
-                WalletAccount account = state.numbered(number);
-                Id128 name = account.profile().name();
-                if (isWanted(account, state) && !state.stripes().isAway(name, now)) {
+                Optional<WalletAccount> account =
+                        state.numbered(number).filter(one -> isWanted(one.profile(), state, now));
+                if (account.isPresent()) {
                     if (accounts.size() == room) {
                         return new Part(accounts, striped, generation | number, true);
                     }
+                    Id128 name = account.get().profile().name();
                     if (state.stripes().has(name)) {
                         striped.put(accounts.size(), name);
                     }
-                    accounts.add(WalletDocuments.account(state, account, now));
+                    accounts.add(WalletDocuments.account(state, account.get(), now));
                 }
             }
             return new Part(
@@ -142,10 +144,10 @@ public final class AccountList implements Plan<Wallets> {
                     .orElseGet(() -> LongStream.rangeClosed(first, state.accountCount()));
         }
 
-        private boolean isWanted(WalletAccount account, Wallets state) {
-            return account.profile().tenant() == tenant
-                    && !state.heritage().hasLeft(account.profile().handle())
-                    && state.idOf(account.profile()).startsWith(prefix);
+        private boolean isWanted(AccountProfile account, Wallets state, Moment now) {
+            return account.tenant() == tenant
+                    && state.idOf(account).startsWith(prefix)
+                    && !state.stripes().isAway(account.name(), now);
         }
     }
 

@@ -194,7 +194,7 @@ public final class BusinessEvents {
 
     private static Optional<BusinessEvent> account(
             String name, long handle, Balances now, Document rest, Moment moment, Wallets state) {
-        AccountProfile profile = state.account(handle).profile();
+        AccountProfile profile = state.profile(handle);
         if (state.stripes().isAway(profile.name(), moment)) {
             return Optional.empty();
         }

@@ -52,7 +52,7 @@ public record EventData(Optional<Integer> tenant, Document data) {
                     state);
             return posted.postings().stream()
                     .findFirst()
-                    .map(posting -> state.account(posting.handle()).profile().tenant())
+                    .map(posting -> state.tenantOf(posting.handle()))
                     .or(() -> placed(event).map(Transfer::tenant))
                     .flatMap(tenant -> of(event, tenant, state, shown));
         }

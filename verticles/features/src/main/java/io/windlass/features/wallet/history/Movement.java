@@ -121,8 +121,7 @@ record Movement(Transfer transfer, int leg, Direction sides) {
                 all.set(last, new Movement(all.get(last).transfer, share.leg(), Direction.BOTH));
                 continue;
             }
-            AccountProfile account =
-                    state.account(state.handleOf(share.account())).profile();
+            AccountProfile account = state.profile(state.handleOf(share.account()));
             AccountId own = new AccountId(state.idOf(account), share.account());
             AccountId other = AccountId.of(account.tenant(), share.counterparty());
             Transfer moved = new Transfer(

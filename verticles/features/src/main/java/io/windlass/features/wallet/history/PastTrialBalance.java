@@ -100,9 +100,8 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
             List<WalletAccount> some = LongStream.rangeClosed(walk.nextAccount, walk.lastAccount)
                     .limit(ACCOUNTS_MAX)
                     .mapToObj(state::numbered)
+                    .flatMap(Optional::stream)
                     .filter(account -> account.profile().tenant() == tenant)
-                    .filter(account ->
-                            !state.heritage().hasLeft(account.profile().handle()))
                     .toList();
             return new Finding.Traced<>(log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
         }

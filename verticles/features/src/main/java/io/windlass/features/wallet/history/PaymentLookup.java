@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
@@ -103,12 +102,11 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         }
 
         private boolean tryAccount(Wallets state, long number) {
-            AccountView account = state.debited();
-            state.view(state.handleAt(number), account);
-            if (account.tenant() != tenant) {
+            long handle = state.handleAt(number);
+            if (state.tenantOf(handle) != tenant) {
                 return false;
             }
-            Id128 name = account.name();
+            Id128 name = state.nameOf(handle);
             tryScope(state, name);
             return tryScope(state, IdClaim.Scope.CAPTURES.of(name))
                     && tryScope(state, IdClaim.Scope.AMBIGUOUS_CAPTURES.of(name));

@@ -128,7 +128,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
         Part part = new Part(moment.partition(), moment.sequence());
         cut.forEach(AccountRow.ROWS, row -> {
-            if (row.tenant() == tenant && !row.hasLeft()) {
+            if (row.tenant() == tenant) {
                 part.addAccount(
                         currencies.get(row.currency()),
                         row.kind(),

@@ -6,7 +6,7 @@ import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
 import java.util.PrimitiveIterator;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 
 /**
  * The fields of an account that only every 64th transfer reads.
@@ -27,6 +27,7 @@ record AccountDetail(
         long handle, long openedAtNanos, long idReference, long metadataReference, long bodyHash, Skips skips) {
     static final RowType<AccountDetail> ROWS = new Layout();
     static final int ID_REFERENCE = 2;
+    static final int METADATA_REFERENCE = 3;
     private static final int SKIPS = 5;
     private static final int NAME_WORDS = 3;
 
@@ -58,17 +59,13 @@ record AccountDetail(
         @Override
         public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
             int words = words() + AccountRow.ROWS.words() + NAME_WORDS;
-            LongStream.Builder tenants = LongStream.builder();
-            cut.forEach(AccountRow.ROWS, account -> tenants.add(account.hasLeft() ? Long.MIN_VALUE : account.tenant()));
-            PrimitiveIterator.OfLong next = tenants.build().iterator();
+            IntStream.Builder tenants = IntStream.builder();
+            cut.forEach(AccountRow.ROWS, account -> tenants.add(account.tenant()));
+            PrimitiveIterator.OfInt next = tenants.build().iterator();
             cut.forEach(this, row -> {
-                long tenant = next.nextLong();
-                if (tenant == Long.MIN_VALUE) {
-                    return;
-                }
                 long texts = cut.bytes(row.idReference).length;
                 texts += row.metadataReference == 0 ? 0 : cut.bytes(row.metadataReference).length;
-                tenantBytes.accept((int) tenant, texts + (long) words * Long.BYTES + INDEX_BYTES);
+                tenantBytes.accept(next.nextInt(), texts + (long) words * Long.BYTES + INDEX_BYTES);
             });
         }
 
@@ -82,7 +79,7 @@ record AccountDetail(
             words[at] = row.handle;
             words[at + 1] = row.openedAtNanos;
             words[at + ID_REFERENCE] = row.idReference;
-            words[at + 3] = row.metadataReference;
+            words[at + METADATA_REFERENCE] = row.metadataReference;
             words[at + 4] = row.bodyHash;
             words[at + SKIPS] = row.skips.by64();
             words[at + SKIPS + 1] = row.skips.by4096();
@@ -95,7 +92,7 @@ record AccountDetail(
                     words[at],
                     words[at + 1],
                     words[at + ID_REFERENCE],
-                    words[at + 3],
+                    words[at + METADATA_REFERENCE],
                     words[at + 4],
                     new Skips(words[at + SKIPS], words[at + SKIPS + 1], words[at + SKIPS + 2]));
         }

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * is copied for every decision and again for every commit, so it is kept as small as possible.
  *
  * <pre>
- *   0 handle           1-2 name hash      3 tenant 32 | currency 16 | left 1 | kind 7 | state 8
+ *   0 handle           1-2 name hash      3 tenant 32 | currency 16 | kind 8 | state 8
  *   4 overdraft limit  5 posted           6 held             7 incoming
  *   8 version          9 last sequence
  * </pre>
@@ -26,17 +26,9 @@ import java.util.Arrays;
  * @param kind customer, external or system
  * @param standing the state and balances
  * @param lastSequence the sequence of its latest event
- * @param hasLeft whether a split has given it to another partition, see {@link Heritage}
  */
 public record AccountRow(
-        long handle,
-        Id128 name,
-        int tenant,
-        int currency,
-        AccountKind kind,
-        Balances standing,
-        long lastSequence,
-        boolean hasLeft) {
+        long handle, Id128 name, int tenant, int currency, AccountKind kind, Balances standing, long lastSequence) {
     public static final RowType<AccountRow> ROWS = new Layout();
     static final int HANDLE = 0;
     static final int NAME = 1;
@@ -48,14 +40,6 @@ public record AccountRow(
     static final int VERSION = 8;
     static final int LAST_SEQUENCE = 9;
     private static final int WORDS = 10;
-    private static final long LEFT = 1 << 15;
-
-    /** Marks an account that has left. */
-    static final RowChange LEAVING = (words, at) -> words[at + PACKED] |= LEFT;
-
-    static boolean hasLeft(long packed) {
-        return (packed & LEFT) != 0;
-    }
 
     /** Makes a stripe one that the event at {@code sequence} has opened. */
     static RowChange emptying(long sequence) {
@@ -75,7 +59,7 @@ public record AccountRow(
     }
 
     static int kindCode(long packed) {
-        return (int) (packed >>> 8) & 0x7F;
+        return (int) (packed >>> 8) & 0xFF;
     }
 
     static int stateCode(long packed) {
@@ -148,7 +132,6 @@ public record AccountRow(
             words[at + NAME + 1] = row.name.low();
             words[at + PACKED] = Integer.toUnsignedLong(row.tenant) << 32
                     | (long) row.currency << 16
-                    | (row.hasLeft ? LEFT : 0)
                     | row.kind.code() << 8
                     | standing.state().code();
             words[at + OVERDRAFT_LIMIT] = standing.overdraftLimit();
@@ -176,8 +159,7 @@ public record AccountRow(
                     currency(packed),
                     AccountKind.CODES.get(kindCode(packed)),
                     standing,
-                    words[at + LAST_SEQUENCE],
-                    hasLeft(packed));
+                    words[at + LAST_SEQUENCE]);
         }
     }
 }

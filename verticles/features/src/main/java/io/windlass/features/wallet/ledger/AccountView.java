@@ -89,8 +89,4 @@ public record AccountView(RowCursor row) {
     public long incoming() {
         return row.word(AccountRow.INCOMING);
     }
-
-    boolean hasLeft() {
-        return AccountRow.hasLeft(row.word(AccountRow.PACKED));
-    }
 }

@@ -16,7 +16,7 @@ public final class Arrival {
         return source.foreignRows(Wallets.NAMES)
                 .map(rows -> rows.word(Key.of(name), NamedRow.HANDLE, Wallets.NOBODY))
                 .flatMap(handle ->
-                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row()) && !view.hasLeft()
+                        source.foreignRows(AccountRow.ROWS).orElseThrow().seek(handle, view.row())
                                 ? Transfer.refusalToTake(view, 0, currency)
                                 : Optional.of(WalletRejection.DESTINATION_NOT_FOUND));
     }

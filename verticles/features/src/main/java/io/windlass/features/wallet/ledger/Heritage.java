@@ -11,16 +11,18 @@ import io.windlass.kernel.table.TableSource;
 import java.util.stream.Stream;
 
 /**
- * What a partition has from its ancestors. An account goes to the child of its slot, and a stripe away from home to the
- * heir. The other child keeps the row of an account with a mark, since old events name it, and begins a stripe anew.
+ * The inheritance of a partition. An account goes to the child of its slot, and a stripe away from home to the
+ * heir. The other child counts the account among its {@link DepartedAccounts}, and begins a stripe anew.
  * Both keep all ids, so each knows the first answer to a request that is routed to it now.
  */
 public final class Heritage {
     private final Forks forks;
+    private final DepartedAccounts departed;
     private final Rows<AccountRow> accounts;
     private final Rows<AccountDetail> details;
 
-    Heritage(TableSource source) {
+    Heritage(TableSource source, DepartedAccounts departed) {
+        this.departed = departed;
         this.forks = new Forks(source);
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
@@ -42,11 +44,6 @@ public final class Heritage {
     /** Whether an ancestor has logged the event at {@code sequence}. */
     public boolean isInherited(long sequence) {
         return forks.newest().filter(fork -> sequence <= fork.sequence()).isPresent();
-    }
-
-    /** Whether an account that has a row lives in another partition now. */
-    public boolean hasLeft(long handle) {
-        return AccountRow.hasLeft(accounts.word(handle, AccountRow.PACKED));
     }
 
     /** The partition that has an account or a stripe of the partition {@code before}, after {@code fork}. */
@@ -98,10 +95,11 @@ public final class Heritage {
                     accounts.change(handle, AccountRow.emptying(fork.sequence() + 1));
                     details.change(handle, AccountDetail.linking(Skips.WORDS, 0));
                 } else {
-                    accounts.change(handle, AccountRow.LEAVING);
+                    departed.add(handle);
                 }
             }
         }
+        departed.dropRows();
         state.stripes().spread(fork.first(), fork.partitions());
     }
 

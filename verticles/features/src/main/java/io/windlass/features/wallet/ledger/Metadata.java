@@ -5,6 +5,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.table.ByteStore;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -47,6 +48,11 @@ public record Metadata(SortedMap<String, String> texts) implements Document {
         Sink sink = new Sink(CAPACITY);
         write(sink);
         return sink.toBytes();
+    }
+
+    /** The metadata under a reference, which is 0 for none. */
+    static Metadata stored(ByteStore bytes, long reference) {
+        return reference == 0 ? NONE : read(new Source(bytes.get(reference)));
     }
 
     public static Metadata read(Source source) {

@@ -56,9 +56,8 @@ public final class SortedAccounts {
         return Arrays.stream(numbers, search(new Entry(tenant, first, 0), count), count)
                 .mapToObj(this::entry)
                 .takeWhile(entry -> entry.tenant == tenant && entry.id.startsWith(prefix))
-                .filter(entry -> !state.heritage().hasLeft(state.handleAt(entry.number)))
+                .flatMap(entry -> state.numbered(entry.number).stream())
                 .limit(limit)
-                .map(entry -> state.numbered(entry.number))
                 .toList();
     }
 
@@ -92,8 +91,7 @@ public final class SortedAccounts {
     }
 
     private Entry entry(int number) {
-        AccountView account = state.debited();
-        state.view(state.handleAt(number), account);
-        return new Entry(account.tenant(), state.idOf(account.handle()), number);
+        long handle = state.handleAt(number);
+        return new Entry(state.tenantOf(handle), state.idOf(handle), number);
     }
 }

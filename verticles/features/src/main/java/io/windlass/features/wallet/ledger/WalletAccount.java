@@ -35,8 +35,7 @@ public record WalletAccount(AccountProfile profile, Balances standing, long last
                 profile.currency(),
                 profile.kind(),
                 standing,
-                lastSequence,
-                false);
+                lastSequence);
     }
 
     AccountDetail detail() {

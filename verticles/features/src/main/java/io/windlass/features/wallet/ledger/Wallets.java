@@ -3,7 +3,6 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.money.CurrencyTables;
 import io.windlass.features.wallet.money.Registry;
@@ -37,8 +36,8 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     /** Checkpoints, archived reversals and the index of payments. */
     public static final RowType<long[]> LISTS = AgeingLists.table("wallet-lists");
 
-    public static final List<RowType<?>> TABLES =
-            List.of(AccountRow.ROWS, AccountDetail.ROWS, NAMES, IDS, Currency.ROWS, Registry.ROWS);
+    public static final List<RowType<?>> TABLES = List.of(
+            AccountRow.ROWS, AccountDetail.ROWS, NAMES, DepartedAccounts.ROWS, IDS, Currency.ROWS, Registry.ROWS);
 
     /** The handle of no account: accounts are counted from 1. */
     static final long NOBODY = 0;
@@ -56,6 +55,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     private final AgeingLists lists;
     private final Checkpoints checkpoints;
     private final Heritage heritage;
+    private final DepartedAccounts departed;
     private final VersionGaps versionGaps;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
@@ -70,7 +70,8 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
         this.ids = source.rows(IDS);
         this.bytes = source.bytes();
         this.lists = new AgeingLists(source.rows(LISTS));
-        this.heritage = new Heritage(source);
+        this.departed = new DepartedAccounts(source);
+        this.heritage = new Heritage(source, departed);
         this.checkpoints = new Checkpoints(source, lists, heritage);
         this.crossings = new Crossings(source, checkpoints);
         this.stripes = new Stripes(source);
@@ -145,8 +146,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     }
 
     public Optional<WalletAccount> find(Id128 name) {
-        long handle = handleOf(name);
-        return handle == NOBODY || heritage.hasLeft(handle) ? Optional.empty() : Optional.of(account(handle));
+        return present(handleOf(name));
     }
 
     public Optional<WalletAccount> find(int tenant, String accountId) {
@@ -175,27 +175,34 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     /** Positions {@code view} on an account; returns false if it does not exist, or has left. */
     public boolean view(long handle, AccountView view) {
-        return accounts.seek(handle, view.row()) && !view.hasLeft();
+        return accounts.seek(handle, view.row());
     }
 
     public WalletAccount account(long handle) {
-        return accounts.find(Key.of(handle))
-                .map(row -> WalletAccount.of(row, detail(handle)))
-                .orElseThrow(() -> new Invariant(NO_ROW));
+        return present(handle).orElseThrow(() -> new Invariant(NO_ROW));
+    }
+
+    private Optional<WalletAccount> present(long handle) {
+        return accounts.find(Key.of(handle)).map(row -> WalletAccount.of(row, detail(handle)));
     }
 
     /** The number of accounts that were ever opened, with those that have left. */
     public long accountCount() {
-        return accounts.count();
+        return names.count();
     }
 
-    /** Returns account {@code number}, from 1 to {@link #accountCount}. Reads committed rows only. */
-    public WalletAccount numbered(long number) {
-        return account(handleAt(number));
+    /** The constant fields of an account, even if it has left. */
+    public AccountProfile profile(long handle) {
+        return present(handle).map(WalletAccount::profile).orElseGet(() -> departed.profile(handle));
+    }
+
+    /** Returns account {@code number}, from 1 to {@link #accountCount}, unless it has left. */
+    public Optional<WalletAccount> numbered(long number) {
+        return present(handleAt(number));
     }
 
     public long handleAt(long number) {
-        return accounts.wordAt((int) number - 1, AccountRow.HANDLE);
+        return names.wordAt((int) number - 1, NamedRow.HANDLE);
     }
 
     private AccountDetail detail(long handle) {
@@ -209,12 +216,16 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     /** The name hash of an existing account. */
     public Id128 nameOf(long handle) {
-        return new Id128(accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
+        return departed.name(handle);
     }
 
     /** The number of the currency of an existing account. */
     public int currencyOf(long handle) {
-        return AccountRow.currency(accounts.word(handle, AccountRow.PACKED));
+        return AccountRow.currency(departed.packed(handle));
+    }
+
+    public int tenantOf(long handle) {
+        return AccountRow.tenant(departed.packed(handle));
     }
 
     public long touchAccount(long handle) {
@@ -259,23 +270,21 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
     }
 
     public String idOf(long handle) {
-        return text(details.word(handle, AccountDetail.ID_REFERENCE));
+        return text(departed.idReference(handle));
     }
 
     /** The id of an existing account, in UTF-8. */
     public byte[] idBytesOf(long handle) {
-        return bytes.get(details.word(handle, AccountDetail.ID_REFERENCE));
+        return bytes.get(departed.idReference(handle));
     }
 
     public Metadata metadataOf(AccountProfile profile) {
-        return profile.metadataReference() == 0
-                ? Metadata.NONE
-                : Metadata.read(new Source(bytes.get(profile.metadataReference())));
+        return Metadata.stored(bytes, profile.metadataReference());
     }
 
     /** The handle that the next account to be opened gets. */
     public long nextHandle(int tenant, String accountId) {
-        return AccountProfile.handle(tenant, accountId, accounts.count() + 1L);
+        return AccountProfile.handle(tenant, accountId, accountCount() + 1);
     }
 
     public Optional<DecidedId> decided(Id128 source, Id128 id) {

@@ -21,7 +21,7 @@ public final class PostedBalances {
         accountIds.forEach(id -> wanted.put(Hashes.ofTenantText(tenant, id), id));
         Map<String, Long> posted = new HashMap<>();
         cut.forEach(AccountRow.ROWS, row -> {
-            if (!row.hasLeft() && wanted.containsKey(row.name())) {
+            if (wanted.containsKey(row.name())) {
                 posted.put(wanted.get(row.name()), row.standing().posted());
             }
         });

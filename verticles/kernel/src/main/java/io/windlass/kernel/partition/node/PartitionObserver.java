@@ -42,8 +42,8 @@ public interface PartitionObserver {
     /** A final file could not be written. A retry follows. */
     default void finalFileFailed(Exception why) {}
 
-    /** The committed rows use {@code bytes} of memory. Called whenever that may have changed. */
-    default void memory(long bytes) {}
+    /** The committed rows use {@code bytes} of memory, of which {@code lasting} cannot be evicted. */
+    default void memory(long bytes, long lasting) {}
 
     /** Reports a table's committed row count, together with {@link #memory}. */
     default void rows(String table, long count) {}

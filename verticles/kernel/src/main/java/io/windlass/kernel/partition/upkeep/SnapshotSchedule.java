@@ -67,12 +67,25 @@ final class SnapshotSchedule {
         this.observer = observer;
     }
 
-    /** Fills empty tables from the newest valid snapshot; they are not to be touched meanwhile. */
-    void restore(IncomingState incoming, Tables tables, Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
+    /**
+     * Fills empty tables from a parent's rows or else the newest valid snapshot; they are not to be touched meanwhile.
+     */
+    void restore(
+            IncomingState incoming,
+            Optional<Snapshots.Subject> parent,
+            Tables tables,
+            Consumer<Optional<Loaded>> then,
+            Consumer<Throwable> onError) {
         world.readerLoop().execute(() -> {
             try {
                 incoming.install();
-                restoreThere(tables, then);
+                Optional<Loaded> inherited =
+                        parent.isEmpty() ? Optional.empty() : snapshots.inherit(parent.get(), tables, this::warn);
+                if (inherited.isPresent()) {
+                    world.partitionLoop().execute(() -> then.accept(inherited));
+                } else {
+                    restoreThere(tables, then);
+                }
             } catch (IOException | RuntimeException e) {
                 world.partitionLoop().execute(() -> onError.accept(e));
             }
@@ -106,16 +119,6 @@ final class SnapshotSchedule {
      */
     boolean pays(long sequence, long gainBytes) {
         return sequence > newestSequence && gainBytes > newestBytes && isFree();
-    }
-
-    long newestSequence() {
-        return newestSequence;
-    }
-
-    /** Makes a snapshot without pauses between its parts. */
-    void hurry(Source source) {
-        make(source);
-        waiting = 1;
     }
 
     private boolean isFree() {

@@ -63,7 +63,7 @@ public final class SpaceGuard {
         limits = all.stateNow();
         tableBytes = tables.measure(changedOnly, observer::rows);
         lastingBytes = tableBytes - tables.ageing().memoryBytes();
-        observer.memory(tableBytes);
+        observer.memory(tableBytes, lastingBytes);
         shares.measured(lastingBytes);
         Headroom.Fill fill = isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
         note(headroom.hasLogRoom(), headroom.disk(), fill);

@@ -44,6 +44,8 @@ public final class Upkeep {
     private SnapshotSchedule.Source present;
 
     private long sequence;
+    private Optional<Snapshots.Subject> parent = Optional.empty();
+    private boolean hasFailed;
 
     /** Whether a frame has committed since all tables were measured. */
     private boolean hasCommitted;
@@ -88,9 +90,25 @@ public final class Upkeep {
         return archivist;
     }
 
-    /** Fills the empty tables from the newest valid snapshot. */
+    /** Lets a child of a split start from the {@link #lastRows} of its parent, and read no snapshot. */
+    public void inherit(Snapshots.Subject rows) {
+        parent = Optional.of(rows);
+    }
+
+    /** The committed rows, unless the partition has failed or has recovered no event. */
+    public Optional<Snapshots.Subject> lastRows() {
+        return sequence == 0 || hasFailed ? Optional.empty() : Optional.of(present.subject());
+    }
+
+    /** The rows may be half changed from now on. */
+    public void failed() {
+        hasFailed = true;
+    }
+
+    /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
     public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
-        schedule.restore(incoming, tables, then, onError);
+        schedule.restore(incoming, parent, tables, then, onError);
+        parent = Optional.empty();
     }
 
     /** Updates the housekeeping after a commit. */
@@ -177,14 +195,6 @@ public final class Upkeep {
         if (schedule.pays(sequence, gainBytes)) {
             schedule.make(present);
         }
-    }
-
-    /** Whether a snapshot has the events up to {@code wanted}; if not, one begins as soon as possible. */
-    public boolean requireSnapshot(long wanted) {
-        if (schedule.newestSequence() < wanted && schedule.pays(sequence, Long.MAX_VALUE)) {
-            schedule.hurry(present);
-        }
-        return schedule.newestSequence() >= wanted;
     }
 
     /**

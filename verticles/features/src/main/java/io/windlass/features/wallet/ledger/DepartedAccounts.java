@@ -1,0 +1,102 @@
+package io.windlass.features.wallet.ledger;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.AccountKind;
+import io.windlass.features.wallet.standing.AccountProfile;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.table.ByteStore;
+import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
+import io.windlass.kernel.table.WordRows;
+import java.util.BitSet;
+
+/**
+ * The accounts that a split has given to other partitions. Each keeps its name, and the fields that the old events of
+ * this log need to be read.
+ *
+ * <pre>
+ *   0 handle    1 the word {@link AccountRow#PACKED}    2 id reference
+ * </pre>
+ */
+final class DepartedAccounts {
+    static final RowType<long[]> ROWS = new WordRows("departed-accounts", 1, 3, 0);
+
+    private static final int PACKED = 1;
+    private static final int ID_REFERENCE = 2;
+
+    /** Shorter metadata stays in the byte store, where a free block would cost as much. */
+    private static final int FREED_BYTES_MIN = 128;
+
+    private final Rows<long[]> rows;
+    private final Rows<AccountRow> accounts;
+    private final Rows<AccountDetail> details;
+    private final Rows<NamedRow> names;
+    private final ByteStore bytes;
+    private BitSet noted = new BitSet();
+
+    DepartedAccounts(TableSource source) {
+        this.rows = source.rows(ROWS);
+        this.accounts = source.rows(AccountRow.ROWS);
+        this.details = source.rows(AccountDetail.ROWS);
+        this.names = source.rows(Wallets.NAMES);
+        this.bytes = source.bytes();
+    }
+
+    /** Whether an account that was opened in this log is one of them. Its own row is the likelier one to be cached. */
+    boolean has(long handle) {
+        return rows.count() > 0 && !accounts.contains(Key.of(handle));
+    }
+
+    /** Notes an account, whose rows the next {@link #dropRows} removes. */
+    void add(long handle) {
+        long metadata = details.word(handle, AccountDetail.METADATA_REFERENCE);
+        if (metadata != 0 && bytes.get(metadata).length >= FREED_BYTES_MIN) {
+            bytes.remove(metadata);
+        }
+        rows.add(new long[] {handle, packed(handle), idReference(handle)});
+        noted.set((int) handle);
+    }
+
+    void dropRows() {
+        accounts.retain(handle -> !noted.get((int) handle));
+        details.retain(handle -> !noted.get((int) handle));
+        noted = new BitSet();
+    }
+
+    /** The word of any account, departed or not. */
+    long packed(long handle) {
+        return has(handle) ? rows.word(handle, PACKED) : accounts.word(handle, AccountRow.PACKED);
+    }
+
+    /** The id reference of any account, departed or not. */
+    long idReference(long handle) {
+        return has(handle) ? rows.word(handle, ID_REFERENCE) : details.word(handle, AccountDetail.ID_REFERENCE);
+    }
+
+    /** The name of any account. The names are in the order of the accounts' numbers. */
+    Id128 name(long handle) {
+        if (has(handle)) {
+            int row = (int) handle - 1;
+            return new Id128(names.wordAt(row, 0), names.wordAt(row, 1));
+        }
+        return new Id128(accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
+    }
+
+    /** The profile of a departed account, without its opening and its metadata. */
+    AccountProfile profile(long handle) {
+        long packed = packed(handle);
+        AccountKind kind = AccountKind.CODES.get(AccountRow.kindCode(packed));
+        return new AccountProfile(
+                handle,
+                name(handle),
+                AccountRow.tenant(packed),
+                AccountRow.currency(packed),
+                kind,
+                0,
+                idReference(handle),
+                0,
+                0);
+    }
+}
