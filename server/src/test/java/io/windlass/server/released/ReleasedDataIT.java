@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
@@ -271,5 +272,39 @@ class ReleasedDataIT {
 
     private static JsonNode page(Client http, String path, JsonNode cursor) {
         return http.get(path + "&cursor=" + cursor.asText()).expect(200).json();
+    }
+
+    /** The score events of format 2 name a user only once, so an heir cannot tell those that its sibling has. */
+    @Test
+    @Tag("release")
+    void aFullCopyInRedisHasItsScoresAfterASplit(@TempDir Path other) throws Exception {
+        open("/released/format-2");
+        int port = Launch.freePort();
+        Process mirror = Redis.server(other, port);
+        try (RunningServer server = start(at("2026-12-26 07:00:00").with("redis.server=redis://127.0.0.1:" + port));
+                Redis redis = new Redis(port)) {
+            Client http = server.client();
+            for (int count : List.of(2, 4)) {
+                Splits.split(http, "live", count);
+                redis.send("FLUSHALL");
+                for (String id : List.of("sum", "top", "last")) {
+                    awaitCopy(http, redis, id);
+                }
+            }
+        } finally {
+            mirror.destroyForcibly().waitFor();
+        }
+    }
+
+    private static void awaitCopy(Client http, Redis redis, String id) throws IOException {
+        for (JsonNode entry : http.get("/v1/leaderboards/" + id + "?limit=40")
+                .expect(200)
+                .json()
+                .path("entries")) {
+            String read =
+                    "ZSCORE leaderboard:" + id + ":1 " + entry.path("user").asText();
+            Await.untilAsserted(() ->
+                    assertEquals("" + entry.path("score"), redis.send(read).replaceFirst(".* ", ""), read));
+        }
     }
 }

@@ -57,8 +57,17 @@ public final class EventFeed {
         return new Batch(all, row.next() - 1);
     }
 
+    /** Of the events that an heir publishes, this partition tells only the rest, under its own number. */
     private List<EventSink.Told> told(EventCodec.Found<?> found, Moment moment, boolean isBusiness) {
         try {
+            if (moment.sequence() <= ancestry().publishedAfter()) {
+                Moment own = new Moment(ancestry().partition(), moment.sequence(), moment.timeNanos());
+                return isBusiness
+                        ? List.of()
+                        : found.noticesAfterHeir(moment).stream()
+                                .map(notice -> new EventSink.Told(found.name(), own, notice))
+                                .toList();
+            }
             return isBusiness
                     ? found.businessEvents(moment).stream()
                             .map(one -> new EventSink.Told(

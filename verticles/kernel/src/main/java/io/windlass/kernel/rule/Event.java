@@ -38,6 +38,14 @@ public interface Event<S> {
         return List.of();
     }
 
+    /**
+     * The notices of an inherited event that the heir cannot make, since the rows have gone to this partition. They
+     * follow all that the heir has sent, so they must tell the present state.
+     */
+    default List<Notice> noticesAfterHeir(S committed, Moment moment) {
+        return List.of();
+    }
+
     /** The business events that this event stands for, from it and rows that never change. */
     default List<BusinessEvent> businessEvents(S state, Moment moment) {
         return List.of();

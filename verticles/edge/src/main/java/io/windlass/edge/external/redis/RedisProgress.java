@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,42 +52,74 @@ final class RedisProgress {
             if (found != null || Lineage.generation(partition) == 0) {
                 return Future.succeededFuture(found == null ? 0 : found.toLong());
             }
-            return stored(line, Lineage.parent(partition))
+            int parent = Lineage.parent(partition);
+            return stored(line, parent)
                     .compose(known -> line.send(Keyed.of(Command.SET, line.position(partition), known, "NX"))
-                            .map(known));
+                            // Redis may have been emptied between the read and the write.
+                            .compose(done -> stored(line, parent))
+                            .compose(still -> still >= known
+                                    ? Future.succeededFuture(known)
+                                    : line.send(Keyed.of(Command.SET, line.position(partition), still))
+                                            .map(still)));
         });
     }
 
-    /** Passes over the events that an heir sends; {@link EventSink#UNKNOWN} until it has. */
+    /**
+     * The position of a sibling: {@link EventSink#UNKNOWN} until the heir has sent the inherited events. The sibling
+     * then reads them once, for the scores that only its rows can name.
+     */
     private static Future<Long> behindHeir(RedisMasters line, Ancestry log, long known) {
         long inherited = log.publishedAfter();
         if (known >= inherited) {
             return Future.succeededFuture(known);
         }
         int heir = Lineage.in(Lineage.generation(log.partition()), log.partitionAt(inherited));
-        return line.send(Keyed.of(Command.ZSCORE, line.complete(), heir))
-                .compose(complete -> complete != null ? Future.succeededFuture(inherited) : stored(line, heir))
+        return isComplete(line, heir)
+                .compose(isDone -> isDone ? Future.succeededFuture(inherited) : stored(line, heir))
                 .compose(sent -> sent < inherited
                         ? Future.succeededFuture(EventSink.UNKNOWN)
-                        : line.send(Keyed.of(Command.SET, line.position(log.partition()), inherited))
-                                .map(inherited));
+                        : isComplete(line, log.partition())
+                                // Not 0, so that a restart of the relatives is noticed. No log begins with such a
+                                // score.
+                                .map(isDone -> isDone ? inherited : Math.max(1, known))
+                                .compose(next -> line.send(Keyed.of(Command.SET, line.position(log.partition()), next))
+                                        .map(next)));
+    }
+
+    private static Future<Boolean> isComplete(RedisMasters line, int partition) {
+        return line.send(Keyed.of(Command.ZSCORE, line.complete(), partition)).map(mark -> mark != null);
     }
 
     /** If Redis has an older position than before, no ranks are read until it has caught up. */
     Future<Long> position(RedisMasters line, Ancestry log) {
         int partition = log.partition();
         long expected = positions.getOrDefault(partition, new Position(line, 0)).sequence();
-        Keyed incomplete = Keyed.of(Command.ZREM, line.complete(), partition);
         return stored(line, partition)
                 .compose(known -> {
                     if (known >= expected) {
                         return Future.succeededFuture(known);
                     }
                     LOG.info("Redis is missing scores of partition {}: resending them", partition);
-                    return line.send(incomplete).map(known);
+                    Stream<Keyed> incomplete = Stream.of(Keyed.of(Command.ZREM, line.complete(), partition));
+                    return line.send(Stream.concat(incomplete, reset(line, overwritten(log, known)))
+                                    .toList())
+                            .map(known);
                 })
                 .compose(known -> behindHeir(line, log, known))
                 .onSuccess(known -> positions.put(partition, new Position(line, known)));
+    }
+
+    /** The relatives whose scores a partition replaces if it sends its events after {@code known} again. */
+    private static IntStream overwritten(Ancestry log, long known) {
+        int writer = log.partitionAt(Math.max(known, log.publishedAfter()) + 1);
+        return Lineage.descendants(writer, Lineage.generation(log.partition())).filter(one -> one != log.partition());
+    }
+
+    private static Stream<Keyed> reset(RedisMasters line, IntStream partitions) {
+        return partitions
+                .boxed()
+                .flatMap(one -> Stream.of(
+                        Keyed.of(Command.ZREM, line.complete(), one), Keyed.of(Command.SET, line.position(one), 0)));
     }
 
     boolean isOwn(EventSink.Told drop, String member) {
@@ -115,11 +148,7 @@ final class RedisProgress {
         // Inherited scores replace those of all relatives, so these begin anew as well.
         List<Keyed> reset = generation == 0
                 ? List.of(Keyed.of(Command.DEL, line.position(partition)))
-                : Lineage.descendants(Lineage.root(partition), generation)
-                        .boxed()
-                        .flatMap(one -> Stream.of(
-                                Keyed.of(Command.ZREM, line.complete(), one),
-                                Keyed.of(Command.SET, line.position(one), 0)))
+                : reset(line, Lineage.descendants(Lineage.root(partition), generation))
                         .toList();
         return line.send(reset).compose(gone -> Future.failedFuture("Resending all scores to Redis"));
     }

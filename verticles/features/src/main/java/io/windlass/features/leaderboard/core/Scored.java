@@ -9,6 +9,7 @@ import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
@@ -99,6 +100,15 @@ public record Scored(
             season = committed.season(season.before());
         }
         return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after)));
+    }
+
+    /** Only the member's row has the user, if the event has none. */
+    @Override
+    public List<Notice> noticesAfterHeir(Leaderboards committed, Moment moment) {
+        boolean isPresent = user.isEmpty()
+                && !committed.leaderboard(leaderboard).isDeleted()
+                && committed.score(member).map(Score::held).equals(Optional.of(new Held(after, moment.sequence())));
+        return isPresent ? notices(committed, moment) : List.of();
     }
 
     @Override

@@ -84,6 +84,10 @@ public final class EventCodec {
             return event.notices(hosted.committed(), moment);
         }
 
+        public List<Notice> noticesAfterHeir(Moment moment) {
+            return event.noticesAfterHeir(hosted.committed(), moment);
+        }
+
         public List<BusinessEvent> businessEvents(Moment moment) {
             return event.businessEvents(hosted.committed(), moment);
         }
