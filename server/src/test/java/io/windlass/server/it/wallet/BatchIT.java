@@ -1,6 +1,8 @@
 package io.windlass.server.it.wallet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -123,54 +125,93 @@ class BatchIT {
     }
 
     @Test
-    void theKeyOfABatchSuppliesTheMissingIdsInEitherForm() {
-        String nameless = "{\"from_account\":\"c:bank\",\"to_account\":\"c:purse\",\"amount\":\"1.00\","
-                + "\"currency\":\"USD\"}";
-        List<String> items = List.of(nameless, inside("c", "own", "1.00"), nameless);
-        String body = "{\"transfers\":[" + String.join(",", items) + "]}";
+    void theKeyOfABatchSuppliesTheMissingIds() {
+        String nameless = nameless("c:bank", "c:purse", "1.00");
+        String body = transfers(nameless, inside("c", "own", "1.00"), nameless);
         http.post(PATH, body.replace("own", "other")).has("/results/0/status", "MALFORMED");
 
         Got first = http.post(PATH, body, "Idempotency-Key", "k").expect(200);
+        Got again = http.post(PATH, body, "Idempotency-Key", "\"k\"").expect(200);
+
+        List<String> ids = List.of("k~da250f93~1", "own", "k~da250f93~2");
+        for (int i = 0; i < ids.size(); i++) {
+            String item = "/results/" + i;
+            result(first, i, ids.get(i), "SUCCEEDED", 200, "");
+            again.has(item + "/transaction_id", ids.get(i))
+                    .has(item + "/position", first.at(item + "/position"))
+                    .has(item + "/replayed", "true");
+        }
+    }
+
+    @Test
+    void aKeyWithOtherTransfersIsRefusedAndPaysNothing() {
+        String out = nameless("c:bank", "c:purse", "1.00");
+        String more = nameless("c:bank", "c:purse", "2.00");
+        String back = nameless("c:purse", "c:bank", "1.00");
+        http.post(PATH, transfers(out.replace("1.00", "one")), "Idempotency-Key", "turn")
+                .has("/results/0/status", "MALFORMED");
+        http.post(PATH, transfers(out, back), "Idempotency-Key", "turn").has("/results/1/status", "SUCCEEDED");
+        String before = http.get("/v1/accounts/c:purse").expect(200).body();
+
+        for (String other : List.of(
+                transfers(more, out, back), transfers(more, back), transfers(out, out, back), transfers(back))) {
+            http.post(PATH, other, "Idempotency-Key", "turn").expect(422).has("/code", "idempotency-mismatch");
+        }
+        http.post(PATH, transfers(back, out), "Idempotency-Key", "turn")
+                .has("/results/0/replayed", "true")
+                .has("/results/1/replayed", "true");
+
+        assertEquals(before, http.get("/v1/accounts/c:purse").body());
+    }
+
+    @Test
+    void aStreamOfTransfersTakesNoIdsFromAKey() {
         HttpRequest stream = HttpRequest.newBuilder(http.base().resolve(PATH))
-                .headers("Content-Type", LINES, "Idempotency-Key", "\"k\"")
-                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", items)))
+                .headers("Content-Type", LINES, "Idempotency-Key", "lines")
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        nameless("c:bank", "c:purse", "1.00") + "\n" + inside("c", "line", "1.00")))
                 .build();
-        List<String> again = http.http()
+
+        List<String> lines = http.http()
                 .sendAsync(stream, HttpResponse.BodyHandlers.ofLines())
                 .join()
                 .body()
                 .toList();
 
-        List<String> ids = List.of("k~c40c6fe2~1", "own", "k~c40c6fe2~2");
-        for (int i = 0; i < ids.size(); i++) {
-            result(first, i, ids.get(i), "SUCCEEDED", 200, "");
-            new Got(200, first.headers(), again.get(i))
-                    .has("/transaction_id", ids.get(i))
-                    .has("/position", first.at("/results/" + i + "/position"))
-                    .has("/replayed", "true");
-        }
-        http.post(PATH, body.replace("1.00", "2.00"), "Idempotency-Key", "k").has("/results/0/status", "REJECTED");
+        assertTrue(lines.get(0).contains("MALFORMED") && lines.get(0).contains("Idempotency-Key"), lines.get(0));
+        assertTrue(lines.get(1).contains("SUCCEEDED"), lines.get(1));
     }
 
     @Test
-    void aRetryInAnotherOrderOrOfSomeItemsRepeatsNone() {
-        String move = "{\"from_account\":\"%s\",\"to_account\":\"%s\",\"amount\":\"1.00\",\"currency\":\"USD\"}";
-        String out = move.formatted("c:bank", "c:purse");
-        String back = move.formatted("c:purse", "c:bank");
-        http.post(PATH, "{\"transfers\":[" + out + "," + back + "]}", "Idempotency-Key", "turn")
-                .has("/results/1/status", "SUCCEEDED");
-        for (String retry : List.of(back, back + "," + out)) {
-            http.post(PATH, "{\"transfers\":[" + retry + "]}", "Idempotency-Key", "turn")
-                    .has("/results/0/replayed", "true");
-        }
+    void aKeyMayBeAsLongAsAnId() {
+        String body = transfers(nameless("c:bank", "c:purse", "1.00"));
+        String key = "k".repeat(254);
+        Got first = http.post(PATH, body, "Idempotency-Key", key + "a").has("/results/0/status", "SUCCEEDED");
+        Got other = http.post(PATH, body, "Idempotency-Key", key + "b").has("/results/0/status", "SUCCEEDED");
 
+        assertNotEquals(first.at("/results/0/position"), other.at("/results/0/position"));
+        http.post(PATH, body, "Idempotency-Key", key + "a").has("/results/0/position", first.at("/results/0/position"));
+    }
+
+    private static String nameless(String from, String to, String amount) {
+        return "{\"from_account\":\"%s\",\"to_account\":\"%s\",\"amount\":\"%s\",\"currency\":\"USD\"}"
+                .formatted(from, to, amount);
+    }
+
+    private static String transfers(String... items) {
+        return "{\"transfers\":[" + String.join(",", items) + "]}";
+    }
+
+    @Test
+    void aRetryWithMoreOrFewerScoresRepeatsNone() {
         http.post("/v1/leaderboards", "{\"id\":\"go\"}").expect(201);
-        String second = "{\"user\":\"v\",\"delta\":2}";
-        for (String scores : List.of("{\"user\":\"u\",\"delta\":1}," + second, second)) {
+        String ten = "{\"user\":\"v\",\"delta\":10}";
+        String hundred = "{\"user\":\"v\",\"delta\":100}";
+        for (String scores : List.of("{\"user\":\"u\",\"delta\":1}," + ten, ten, hundred + "," + ten, hundred)) {
             http.post("/v1/leaderboards/go/scores/batch", "{\"scores\":[" + scores + "]}", "Idempotency-Key", "turn")
                     .expect(200);
         }
-        http.get("/v1/leaderboards/go").has("/entries/0/score", "2");
+        http.get("/v1/leaderboards/go").has("/entries/0/score", "110");
     }
 
     @Test

@@ -191,10 +191,14 @@ public final class RequestReader {
     }
 
     private BatchItem item(BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
-        if (hasId() && raws[idIndex] == null) {
-            raws[idIndex] = context.nextId(owner(raws)).orElse(null);
+        if (hasId() && raws[idIndex] == null && context.key().isPresent()) {
+            Optional<String> trouble = in.takeTrouble();
+            return context.key().get().supply(raws, idIndex, names, () -> item(context, trouble, unknown, raws));
         }
-        Optional<String> trouble = in.takeTrouble();
+        return item(context, in.takeTrouble(), unknown, raws);
+    }
+
+    private BatchItem item(BatchContext context, Optional<String> trouble, Optional<String> unknown, Object[] raws) {
         if (trouble.isPresent()) {
             return new BatchItem(id(raws), Read.bad(JsonReader.MALFORMED, "", trouble.get()));
         }
@@ -204,15 +208,6 @@ public final class RequestReader {
         Read<Request> read =
                 values(context.caller().principal(), raws, Optional.empty()).then(context::allowed);
         return new BatchItem(read instanceof Read.Good<?> ? known(raws) : id(raws), read);
-    }
-
-    /** The first field of an item's body, within which its id is unique. */
-    private String owner(Object[] raws) {
-        int first = 0;
-        while (fields[first].place() != Field.Place.BODY) {
-            first++;
-        }
-        return raws[first] instanceof String name ? name : "";
     }
 
     /** The id of a valid request, if it has one. */

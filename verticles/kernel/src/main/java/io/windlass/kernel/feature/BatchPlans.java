@@ -1,10 +1,12 @@
 package io.windlass.kernel.feature;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Id128;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** The part of a feature that prepares batches. */
@@ -19,5 +21,16 @@ public interface BatchPlans<S> {
      */
     default Plan<S> beforeBatch(Map<Integer, Verb.Intent<S>> intents, int first, ObjIntConsumer<Answer> onRefused) {
         throw new Invariant("the items of a batch have plans, and their feature runs none");
+    }
+
+    /** Makes the command that stores the hash of a batch's items under its key, and is refused for another hash. */
+    @FunctionalInterface
+    interface KeyBinding<S> {
+        Verb.Intent<S> bind(int tenant, String key, Id128 items);
+    }
+
+    /** Present if the {@code Idempotency-Key} of a batch must not supply the ids of other items later. */
+    default Optional<KeyBinding<S>> keyBinding() {
+        return Optional.empty();
     }
 }

@@ -74,4 +74,22 @@ record BatchEndpoint<S>(
         List<Read<Request>> reads = items.stream().map(BatchItem::read).toList();
         service.callAll(feature, verb.submit(), reads, onReplies);
     }
+
+    /** The command that binds the key of a batch to its items, once they are read; empty if it needs none. */
+    Optional<Verb.Intent<S>> binding(BatchContext context) {
+        return context.key()
+                .flatMap(key -> key.items()
+                        .flatMap(items -> feature.keyBinding()
+                                .map(binding -> binding.bind(context.caller().tenant(), key.text(), items))));
+    }
+
+    /** Submits the {@link #binding}. */
+    void bind(BatchContext context, Consumer<Reply> onReply) {
+        Verb.Intent<S> intent = binding(context).orElseThrow();
+        service.call(
+                feature,
+                new Verb.Submit<S>(verb.submit().result(), any -> Read.good(intent)),
+                context.request(service),
+                onReply);
+    }
 }

@@ -1,5 +1,7 @@
 package io.windlass.edge.http.batch;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.MediaTypes;
@@ -10,6 +12,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
 
 /**
@@ -72,8 +75,25 @@ final class BatchExchange implements BodyCollector.Receiver {
         ReadBatch batch = ((Read.Good<ReadBatch>) read).value();
         // Admission has already charged the quota for the first item.
         context.orElseThrow().caller().quota().owe(Math.max(0, batch.count() - 1));
-        batch.call(() -> answer(batch));
+        if (handler.batch().binding(context.orElseThrow()).isEmpty()) {
+            batch.call(() -> answer(batch));
+        } else {
+            Vertx.currentContext().runOnContext(onLoop -> callOnceBound(batch, bytes.length));
+        }
         return Optional.empty();
+    }
+
+    private void callOnceBound(ReadBatch batch, int bytes) {
+        Future.<Reply>future(bound -> handler.batch().bind(context.orElseThrow(), bound::complete))
+                .compose(reply -> handler.heavy().run(bytes, () -> {
+                    if (!reply.isAccepted()) {
+                        return Optional.of(Problem.of(reply.answer()));
+                    }
+                    batch.call(() -> answer(batch));
+                    return Optional.<Problem>empty();
+                }))
+                .onSuccess(refusal -> refusal.ifPresent(this::refused))
+                .onFailure(this::fail);
     }
 
     private void answer(ReadBatch batch) {

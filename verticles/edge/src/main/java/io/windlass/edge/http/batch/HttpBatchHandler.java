@@ -66,9 +66,12 @@ public record HttpBatchHandler<S>(
             exchange.collect(Optional.of(Problem.OVERLOADED));
             return;
         }
+        boolean isLines = MediaTypes.isLines(request);
+        // The first lines are decided before the others are known.
+        boolean isWithheld = isLines && batch.feature().keyBinding().isPresent();
         BatchContext context = BatchContext.of(entry.caller(), path, permission)
-                .keyed(Objects.requireNonNullElse(request.getHeader("Idempotency-Key"), ""));
-        if (!MediaTypes.isLines(request)) {
+                .keyed(Objects.requireNonNullElse(request.getHeader("Idempotency-Key"), ""), isWithheld);
+        if (!isLines) {
             exchange.begin(context);
             return;
         }

@@ -43,6 +43,9 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
 
     private static final Set<Integer> OF_READING = Set.of(404, 410);
 
+    /** The binding of a batch's key is a write. */
+    private static final Set<Integer> OF_KEYS = Set.of(422, 504, 507);
+
     /** Problems of the edge itself that no endpoint of a feature has. */
     private static final Set<Integer> OF_THE_EDGE = Set.of(405, 408, 414, 417, 426, 431);
 
@@ -75,8 +78,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
             header(operation, "Idempotency-Key", same).put("type", "string");
         }
         if (endpoint.verb() instanceof Verb.Batch<?> batch && batch.item().id().isPresent()) {
-            String each = "Supplies " + batch.item().id().get().name()
-                    + " for the items without one, counted for each payer or user.";
+            String each = "Supplies " + batch.item().id().get().name() + " for the items without one.";
             header(operation, "Idempotency-Key", each).put("type", "string");
         }
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
@@ -243,6 +245,9 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         boolean hasBody = endpoint.method().hasBody();
         if (ALWAYS.contains(status) || (hasBody && OF_BODIES.contains(status))) {
             return true;
+        }
+        if (endpoint.verb() instanceof Verb.Batch<?> batch) {
+            return batch.item().id().isPresent() && OF_KEYS.contains(status);
         }
         if (endpoint.verb() instanceof Verb.Submit<?> || endpoint.verb() instanceof Verb.Run<?>) {
 

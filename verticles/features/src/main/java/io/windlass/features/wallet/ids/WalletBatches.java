@@ -1,11 +1,17 @@
 package io.windlass.features.wallet.ids;
 
+import io.windlass.base.wire.Hashes;
+import io.windlass.features.wallet.ledger.ClaimIds;
+import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.BatchPlans;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** Claims the ids of a batch together, in place of one claim for each item. */
@@ -18,5 +24,14 @@ public interface WalletBatches extends BatchPlans<Wallets> {
             intents.forEach((item, intent) -> batch.add(item, intent.command(), intent.route(), partitions));
             return batch.claim(partitions, first, onRefused);
         };
+    }
+
+    /** A key is claimed like an id, in a scope that no account has: names have no control characters. */
+    @Override
+    default Optional<KeyBinding<Wallets>> keyBinding() {
+        return Optional.of((tenant, key, items) -> {
+            IdClaim claim = new IdClaim(Wallets.name(tenant, "\nbatches"), Hashes.ofTenantText(tenant, key), items, 0);
+            return new Verb.Intent<>(Route.of(tenant, key), new ClaimIds(List.of(claim)));
+        });
     }
 }
