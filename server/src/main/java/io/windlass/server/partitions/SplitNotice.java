@@ -2,10 +2,13 @@ package io.windlass.server.partitions;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
 import io.windlass.server.config.PartitionGroup;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A stage of a split, as its driver tells every node. The answer is the node's reason against the split, or empty.
@@ -63,5 +66,21 @@ public record SplitNotice(String group, int generation, Step step, String detail
     /** The step as {@code GET /v1/cluster} shows it. */
     String state() {
         return step.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The answer to a notice: the number of the reason and the detail, or nothing for consent. */
+    static byte[] encodeAnswer(Optional<Unavailable> refusal) {
+        return refusal.map(why -> why.reason().number() + " " + why.detail())
+                .orElse("")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    static Optional<Unavailable> readAnswer(byte[] answer) {
+        String[] parts = new String(answer, StandardCharsets.UTF_8).split(" ", 2);
+        return parts.length < 2
+                ? Optional.empty()
+                : Optional.of(new Unavailable(
+                        Unavailable.Reason.of(Integer.parseInt(parts[0])).orElse(Unavailable.Reason.NO_LEADER),
+                        parts[1]));
     }
 }

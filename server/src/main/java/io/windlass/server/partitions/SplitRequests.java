@@ -51,7 +51,7 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                             + Lineage.GENERATIONS_MAX + " times");
         }
         if (!maker.service().isOpen()) {
-            return later("the node is starting");
+            return later(Unavailable.Reason.STARTING, "the node is starting");
         }
         if (!maker.service().writes(FormatFeature.NEWEST)) {
             return Future.succeededFuture(FormatFeature.TOO_NEW);
@@ -84,7 +84,9 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                     "group", "with queue.backend=kafka the logs of the queue hold no messages: add brokers to Kafka");
         }
         if (nodes.isPending(group)) {
-            return later("the queue still adds logs: wait until GET /v1/cluster lists no splits");
+            return later(
+                    Unavailable.Reason.OVERLOADED,
+                    "the queue still adds logs: wait until GET /v1/cluster lists no splits");
         }
         PartitionGroup grown = group.in(group.generation() + 1);
         return check(group, () -> {
@@ -96,7 +98,9 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                     .forks()
                     .settled(group)
                     .compose(done -> maker.config().groups().of(group.kind()).equals(group)
-                            ? later("this node could not store the new logs: see its log, and send the request again")
+                            ? later(
+                                    Unavailable.Reason.INTERNAL_ERROR,
+                                    "this node could not store the new logs: see its log, and send the request again")
                             : nodes.tell(SplitNotice.of(group, SplitNotice.Step.FORKING))
                                     .compose(told -> begun(group)));
         });
@@ -104,11 +108,12 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
 
     private Future<Answer> check(PartitionGroup group, Supplier<Future<Answer>> then) {
         if (partitions.cluster().hasMoves()) {
-            return later("replicas are moving: wait until GET /v1/cluster lists no moves");
+            return later(
+                    Unavailable.Reason.OVERLOADED, "replicas are moving: wait until GET /v1/cluster lists no moves");
         }
         return nodes.tell(SplitNotice.of(group, SplitNotice.Step.CHECKING))
-                .compose(why -> !why.isEmpty()
-                        ? later(why)
+                .compose(why -> why.isPresent()
+                        ? Future.succeededFuture(why.get())
                         : group.isAdding() ? then.get() : each(group, new InspectSplit(), then));
     }
 
@@ -159,8 +164,8 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         };
     }
 
-    private static Future<Answer> later(String why) {
-        return Future.succeededFuture(new Unavailable(Unavailable.Reason.STARTING, why));
+    private static Future<Answer> later(Unavailable.Reason reason, String why) {
+        return Future.succeededFuture(new Unavailable(reason, why));
     }
 
     private static Future<Answer> refuse(String field, String detail) {

@@ -8,9 +8,9 @@ import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.routing.GroupSplits;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.placement.PlacedNode;
 import io.windlass.server.config.PartitionGroup;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +51,12 @@ final class SplitSteps {
         this.peers = peers;
         peers.ifPresent(network -> network.calls(PeerLink.SPLITS)
                 .serve((node, request, onAnswer) -> context.runOnContext(nothing -> take(SplitNotice.read(request))
-                        .onSuccess(why -> onAnswer.accept(why.getBytes(StandardCharsets.UTF_8))))));
+                        .onSuccess(why -> onAnswer.accept(SplitNotice.encodeAnswer(why))))));
     }
 
-    /** Tells all nodes; completes with the first reason against the split, or with an empty text. */
-    Future<String> tell(SplitNotice notice) {
-        List<Future<String>> answers = new ArrayList<>();
+    /** Tells all nodes; completes with the first reason against the split, if there is one. */
+    Future<Optional<Unavailable>> tell(SplitNotice notice) {
+        List<Future<Optional<Unavailable>>> answers = new ArrayList<>();
         peers.ifPresent(network -> network.others().stream()
                 .filter(node -> !partitions.cluster().placement().is(node, PlacedNode.State.REMOVED))
                 .forEach(node -> answers.add(call(network, node, notice))));
@@ -64,9 +64,8 @@ final class SplitSteps {
         return Future.all(answers)
                 .map(all -> answers.stream()
                         .map(Future::result)
-                        .filter(why -> !why.isEmpty())
-                        .findFirst()
-                        .orElse(""));
+                        .flatMap(Optional::stream)
+                        .findFirst());
     }
 
     /** The splits that have begun and whose children are not served yet, and failed ones. Any thread. */
@@ -105,30 +104,32 @@ final class SplitSteps {
         newest.remove(group);
     }
 
-    private Future<String> call(PeerNetwork network, String node, SplitNotice notice) {
-        Promise<String> answer = Promise.promise();
+    private Future<Optional<Unavailable>> call(PeerNetwork network, String node, SplitNotice notice) {
+        Unavailable down =
+                new Unavailable(Unavailable.Reason.NO_LEADER, "node " + node + " is down: start it, or remove it");
+        Promise<Optional<Unavailable>> answer = Promise.promise();
         network.calls(PeerLink.SPLITS)
                 .call(
                         node,
                         List.of(notice.encode()),
                         notice.step() == SplitNotice.Step.PREPARING ? PREPARE_TIME : CALL_TIME,
-                        bytes -> context.runOnContext(nothing ->
-                                answer.complete(bytes.map(why -> new String(why, StandardCharsets.UTF_8))
-                                        .orElse("node " + node + " is down: start it, or remove it"))));
+                        bytes -> context.runOnContext(nothing -> answer.complete(
+                                bytes.map(SplitNotice::readAnswer).orElse(Optional.of(down)))));
         return answer.future();
     }
 
-    private Future<String> take(SplitNotice notice) {
+    private Future<Optional<Unavailable>> take(SplitNotice notice) {
         Optional<PartitionGroup> own = maker.config()
                 .groups()
                 .named(notice.group())
                 .filter(group -> group.generation() == notice.generation());
         if (own.isEmpty()) {
-            return Future.succeededFuture(named("does not serve the present partitions of " + notice.group()));
+            return Future.succeededFuture(Optional.of(named(
+                    Unavailable.Reason.REPLICA_BEHIND, "does not serve the present partitions of " + notice.group())));
         }
         PartitionGroup group = own.get();
         if (partitions.forks().isForking(group)) {
-            return Future.succeededFuture("");
+            return Future.succeededFuture(Optional.empty());
         }
         if (notice.step() == SplitNotice.Step.REQUESTED) {
             newest.merge(group.name(), notice, (old, now) -> old.step() == SplitNotice.Step.FAILED ? now : old);
@@ -141,26 +142,27 @@ final class SplitSteps {
                                 group,
                                 partitions.tableBytes(group),
                                 replicas(group).count())
-                        .or(() -> partitions.trouble().map(why -> "is not ready: " + why))
-                        .map(this::named)
-                        .orElse(""));
-            case REQUESTED -> Future.succeededFuture("");
+                        .map(why -> named(Unavailable.Reason.STORAGE_FULL, why))
+                        .or(() -> partitions
+                                .trouble()
+                                .map(why -> named(Unavailable.Reason.NO_LEADER, "is not ready: " + why))));
+            case REQUESTED -> Future.succeededFuture(Optional.empty());
             case PREPARING ->
-                Future.join(replicas(group).map(this::snapshot).toList()).map("");
-            case DRAINING -> hold(group, notice).map("");
+                Future.join(replicas(group).map(this::snapshot).toList()).map(Optional.empty());
+            case DRAINING -> hold(group, notice).map(Optional.empty());
             case FORKING -> {
                 partitions.forks().fork(group, group.generation() + 1);
-                yield Future.succeededFuture("");
+                yield Future.succeededFuture(Optional.empty());
             }
             case WAITING, FAILED -> {
                 maker.service().splits().release(group.name());
-                yield Future.succeededFuture("");
+                yield Future.succeededFuture(Optional.empty());
             }
         };
     }
 
-    private String named(String trouble) {
-        return "node " + maker.config().peers().node() + " " + trouble;
+    private Unavailable named(Unavailable.Reason reason, String trouble) {
+        return new Unavailable(reason, "node " + maker.config().peers().node() + " " + trouble);
     }
 
     private Stream<PartitionVerticle> replicas(PartitionGroup group) {

@@ -83,6 +83,27 @@ class SplitIT {
     }
 
     @Test
+    void theKeyOfABatchKeepsItsTransfersAfterASplit() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "systems=wallet")) {
+            Client node = nodes.client(1);
+            open(node);
+            String body = "{\"transfers\":[" + transfer(0, "").replace(",\"transaction_id\":\"\"", "") + "]}";
+            List<String> keys = List.of("a", "b", "c", "d");
+            keys.forEach(key -> node.post("/v1/transfers/batch", body, "Idempotency-Key", key)
+                    .expect(200));
+
+            Splits.split(node, MONEY, 2);
+
+            for (String key : keys) {
+                node.post("/v1/transfers/batch", body.replace("1.00", "2.00"), "Idempotency-Key", key)
+                        .expect(422);
+                node.post("/v1/transfers/batch", body, "Idempotency-Key", key).has("/results/0/replayed", "true");
+            }
+            assertPaid(node, keys.size());
+        }
+    }
+
+    @Test
     void aKeyThatIsRevokedAfterASplitIsRefused() throws IOException {
         KeySecret secret = KeySecret.draw(new SecureRandom());
         String line = secret.key("0", "read+write+operate").orElseThrow().line();
@@ -104,8 +125,10 @@ class SplitIT {
             Payers payers = new Payers(nodes.client(1), nodes.client(2));
             nodes.client(3);
             nodes.stop(3);
-            Await.until(() ->
-                    Splits.request(nodes.client(1), MONEY, 2).expect(503).body().contains("node 3 is down"));
+            Await.until(
+                            () -> Splits.request(nodes.client(1), MONEY, 2).expect(503),
+                            got -> got.body().contains("node 3 is down"))
+                    .has("/code", "no-leader");
             nodes.start(3);
             nodes.client(3);
             Await.until(() -> Splits.request(nodes.client(1), MONEY, 2).status() == 202);
