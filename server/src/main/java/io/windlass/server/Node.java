@@ -65,6 +65,11 @@ final class Node {
     private final GroupCounts counts;
     private final NodeScrub scrub;
 
+    /** The start up to the open ports. It creates workers, which a closed Vert.x refuses, so a stop waits for it. */
+    private Future<Integer> opening = Future.succeededFuture();
+
+    private volatile boolean isStopping;
+
     /** The address of HTTP once it listens. */
     private volatile String address = "";
 
@@ -174,12 +179,29 @@ final class Node {
     }
 
     /**
-     * Opens the ports, connects to the other nodes and recovers all partitions, the money group
-     * first: transfers do not wait for other groups. Completes with the HTTP port when ready.
+     * Opens the ports, connects to the other nodes and recovers all partitions, the money group first: transfers do not
+     * wait for other groups. Completes with the HTTP port when ready, and never fails once {@link #stop} is called.
      */
-    Future<Integer> start() {
+    synchronized Future<Integer> start() {
+        return Future.future(started -> {
+            if (isStopping) {
+                return;
+            }
+            Upgrade upgrade = new Upgrade(peers, service);
+            Future<Integer> opened = open(upgrade);
+            // Without a context, since the stop outlives the event loops.
+            opening = Future.future(copy -> opened.onComplete(copy));
+            opened.compose(port -> isStopping ? Future.failedFuture("stopped") : recover(port, upgrade))
+                    .onComplete(done -> {
+                        if (!isStopping) {
+                            started.handle(done);
+                        }
+                    });
+        });
+    }
+
+    private Future<Integer> open(Upgrade upgrade) {
         partitions.placement().awaitFiles(one -> live.isWhole(one) && metrics.isWhole(one));
-        Upgrade upgrade = new Upgrade(peers, service);
         NodeBudget budget = new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
         budget.register(registry);
         storage.register(registry);
@@ -189,18 +211,21 @@ final class Node {
                 .compose(done -> data.begin(config.segmentBytes()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
-                .onSuccess(port -> address = config.http().address(port))
-                .compose(port -> startPeers()
-                        .onSuccess(done -> awaitMajority(port))
-                        .compose(done -> partitions.deploy())
-                        .compose(done -> data.complete(partitions.placement()::isReplicated))
-                        .compose(done -> upgrade.atStart(config, partitions, data, vertx))
-                        .compose(done -> alignShared())
-                        .onSuccess(done -> service.open())
-                        .compose(done -> partitions.deployOthers())
-                        .onSuccess(done -> metrics.start(port))
-                        .onSuccess(done -> scrub.start(vertx, registry))
-                        .map(done -> port));
+                .onSuccess(port -> address = config.http().address(port));
+    }
+
+    private Future<Integer> recover(int port, Upgrade upgrade) {
+        return startPeers()
+                .onSuccess(done -> awaitMajority(port))
+                .compose(done -> partitions.deploy())
+                .compose(done -> data.complete(partitions.placement()::isReplicated))
+                .compose(done -> upgrade.atStart(config, partitions, data, vertx))
+                .compose(done -> alignShared())
+                .onSuccess(done -> service.open())
+                .compose(done -> partitions.deployOthers())
+                .onSuccess(done -> metrics.start(port))
+                .onSuccess(done -> scrub.start(vertx, registry))
+                .map(done -> port);
     }
 
     /** A restored node waits for empty ones, and its rules are those of the past. */
@@ -266,11 +291,16 @@ final class Node {
      * Hands over leadership, so that clients do not wait for an election; then closes the ports,
      * finishes what is in flight and closes the files.
      */
-    Future<Void> stop() {
+    synchronized Future<Void> stop() {
+        isStopping = true;
         machine.directory().stop();
         engines.stop();
         storage.stop();
         scrub.stop();
+        return opening.transform(any -> close());
+    }
+
+    private Future<Void> close() {
         return peers.map(others -> partitions.handOver())
                 .orElse(Future.succeededFuture())
                 .compose(done -> ports.undeploy())

@@ -162,7 +162,7 @@ public final class NodeMetrics {
     }
 
     /** Starts scraping, once; {@code port} is the HTTP port. */
-    public void start(int port) {
+    public synchronized void start(int port) {
         if (hasBegun.getAndSet(true)) {
             return;
         }
@@ -170,7 +170,7 @@ public final class NodeMetrics {
         parts.ifPresent(on -> on.metrics().start(instance, registry::scrape, on.topics()));
     }
 
-    public Future<Void> stop() {
+    public synchronized Future<Void> stop() {
         hasBegun.set(true);
         return parts.map(on -> on.alerts().stop().transform(done -> on.metrics().stop()))
                 .orElse(Future.succeededFuture());
