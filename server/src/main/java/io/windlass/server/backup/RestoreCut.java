@@ -74,7 +74,7 @@ record RestoreCut(BackupManifest manifest, ProgressBar bar) {
                 .toList();
     }
 
-    /** What each log of the backup has after the cut; inherited events count for each child. */
+    /** The number of events after the cut in all logs of the backup; inherited ones count for each child. */
     static long dropped(Map<Integer, Long> all, Map<Integer, Long> kept) {
         return kept.entrySet().stream()
                 .mapToLong(cut -> all.entrySet().stream()

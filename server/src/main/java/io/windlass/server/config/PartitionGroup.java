@@ -58,7 +58,7 @@ public record PartitionGroup(GroupKind kind, int partitions, int generation) {
         return partitions >= count ? generation : in(generation + 1).generationWith(count);
     }
 
-    /** How many of its partitions the generation before had too. */
+    /** The number of its partitions that the generation before had too. */
     public int kept() {
         return isAdding() && generation > 0 ? partitions / 2 : 0;
     }

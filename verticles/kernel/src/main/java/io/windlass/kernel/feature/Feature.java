@@ -40,7 +40,7 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     List<RowType<?>> tables();
 
     /**
-     * How the rows of its tables divide when its group splits. A group with a table that has no rule does not split.
+     * The rules that divide its rows in a split. A group with a table that has no rule does not split.
      */
     default Division<S> division() {
         return new Division<>();

@@ -158,7 +158,7 @@ public final class Ranges {
         });
     }
 
-    /** What the copy of a score holds if its user lives in the partition with this index. */
+    /** The version in the copy of a score whose user lives in the partition with this index. */
     static Held copy(Score score, long index) {
         return new Held(score.points(), index << SEQUENCE_BITS | (score.reachedAt() & ((1L << SEQUENCE_BITS) - 1)));
     }

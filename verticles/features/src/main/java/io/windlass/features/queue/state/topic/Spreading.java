@@ -24,7 +24,7 @@ public record Spreading(boolean isWanted, int founded, SpreadTopics topics) {
         return new Spreading(isWanted, founded, SpreadTopics.of(tables));
     }
 
-    /** How many of {@code logs} logs were founded. */
+    /** The number of founded logs among {@code logs}. */
     public int founded(int logs) {
         return Math.min(logs, founded);
     }
