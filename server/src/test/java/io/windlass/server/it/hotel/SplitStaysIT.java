@@ -2,6 +2,7 @@ package io.windlass.server.it.hotel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Bodies;
@@ -66,6 +67,7 @@ class SplitStaysIT {
             stays.forEach(one ->
                     assertEquals("PAID", pay(one.draft, account(one.hotel)).at("/status")));
             split(stays, 4 * founded);
+            assertTrue(server.stderr().contains("partition 8002 replayed 0 frames"), "a child inherits its rows");
 
             stays.forEach(this::cancel);
             http.get("/v1/sellers/hotel:h1/balance").expect(200).has("/pending", "0.00");
