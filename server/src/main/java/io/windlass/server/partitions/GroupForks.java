@@ -8,9 +8,7 @@ import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.placement.ClusterView;
-import io.windlass.kernel.snapshot.Snapshots;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.NodePartition;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,8 +46,7 @@ final class GroupForks {
 
     private final Map<GroupKind, Promise<Void>> openings = new EnumMap<>(GroupKind.class);
     private final Set<GroupKind> forking = EnumSet.noneOf(GroupKind.class);
-    /** The last rows of a parent, by the number of each child that has not started. */
-    private final Map<Integer, Snapshots.Subject> inherited = new ConcurrentHashMap<>();
+    private final Inheritances inheritances = new Inheritances();
 
     private boolean isStopping;
 
@@ -155,25 +151,19 @@ final class GroupForks {
         List<NodePartition> ended = partitions.take(parents);
         maker.vertx().setTimer(UNDEPLOY_MILLIS, timer -> {
             ended.forEach(NodePartition::undeploy);
-            children.numbers().forEach(inherited::remove);
+            children.numbers().forEach(inheritances::forget);
         });
-        Future<?> stopped = Future.join(
-                ended.stream().map(parent -> retire(parent, generation)).toList());
+        Future<?> stopped = Future.join(ended.stream()
+                .map(parent -> inheritances.retire(parent, generation))
+                .toList());
         changes.put(kind, stopped);
         stopped.onFailure(
                         problem -> LOG.error("a replica of {} did not stop: restart the node", parents.name(), problem))
                 .onSuccess(done -> share(parents, children));
     }
 
-    private Future<Void> retire(NodePartition parent, int generation) {
-        int number = parent.verticle().settings().number();
-        return parent.retire(
-                rows -> Lineage.descendants(number, generation).forEach(child -> inherited.put(child, rows)));
-    }
-
-    /** Passes the rows of its parent to a child whose first replica starts. */
-    void bequeath(PartitionVerticle child) {
-        Optional.ofNullable(inherited.remove(child.settings().number())).ifPresent(child::inherit);
+    Inheritances inheritances() {
+        return inheritances;
     }
 
     /** The line in {@link GroupCounts#FILE} is the one step that counts. Without it, {@link #follow} tries again. */
@@ -226,7 +216,7 @@ final class GroupForks {
                         .compose(held -> {
                             children.numbers().stream()
                                     .filter(child -> !held.contains(child))
-                                    .forEach(inherited::remove);
+                                    .forEach(inheritances::forget);
                             maker.config().groups().replace(children);
                             parents.numbers()
                                     .forEach(parent -> maker.service().splits().inherit(parent, children.generation()));

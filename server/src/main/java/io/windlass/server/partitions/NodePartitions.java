@@ -237,7 +237,7 @@ public final class NodePartitions {
         PartitionGroup group = config.groups().having(number).orElseThrow();
         HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
         replica.watch().whenBack(() -> maker.align(group));
-        forks.bequeath(partition.verticle());
+        forks.inheritances().passTo(partition.verticle());
         partition
                 .start(replica, openings::look)
                 .onSuccess(moved -> forks.delete(number))

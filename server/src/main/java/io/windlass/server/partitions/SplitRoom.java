@@ -21,9 +21,9 @@ record SplitRoom(NodeConfig config, DiskBudget disk) {
     /** The reason why the children of a replica would have no memory for new rows. */
     static Optional<String> crowding(PartitionGroup group, double utilization) {
         return group.kind() == GroupKind.MONEY && utilization >= MONEY_UTILIZATION_MAX
-                ? Optional.of(
-                        "has a partition that uses " + Math.round(100 * utilization)
-                                + " % of its memory, so its children could open no account: raise its heap until they are rebalanced")
+                ? Optional.of("has a partition that uses " + Math.round(100 * utilization)
+                        + " % of its memory, so its children"
+                        + " could open no account: raise its heap until they are rebalanced")
                 : Optional.empty();
     }
 

@@ -5,10 +5,10 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.node.hosting.Directory;
+import io.windlass.edge.node.hosting.ParentRows;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
-import io.windlass.kernel.snapshot.Snapshots;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -254,7 +254,7 @@ public final class NodePartition {
     /**
      * Ends the partition in a split; completes when the files of its replica are closed, and its last rows are told.
      */
-    public Future<Void> retire(Consumer<Snapshots.Subject> onRows) {
+    public Future<Void> retire(Consumer<ParentRows> onRows) {
         isRetired = true;
         changing = home(changing.transform(any -> {
             Future<Void> ended = replica.map(HostedPartition::end).orElseGet(Future::succeededFuture);

@@ -13,7 +13,6 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.RaftSettings;
-import io.windlass.kernel.snapshot.Snapshots;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,7 +50,7 @@ public final class PartitionVerticle extends VerticleBase {
     private volatile Consumer<Partition> onCommit = partition -> {};
     private volatile Optional<String> failure = Optional.empty();
     private volatile boolean hasEnded;
-    private volatile Optional<Snapshots.Subject> inherited = Optional.empty();
+    private volatile Optional<ParentRows> inherited = Optional.empty();
     private boolean isStopping;
 
     /**
@@ -176,19 +175,18 @@ public final class PartitionVerticle extends VerticleBase {
      *
      * @return completes with the rows that they {@link #inherit}
      */
-    public Future<Optional<Snapshots.Subject>> retire(Future<Void> ended) {
+    public Future<Optional<ParentRows>> retire(Future<Void> ended) {
         hasEnded = true;
         context.runOnContext(nothing -> gate.committed(Long.MAX_VALUE));
         return ended.compose(done -> onLoop(() -> {
             // The children need its memory, once its mailbox is empty.
             vertx.setTimer(DRAIN_MILLIS, timer -> run = Optional.empty());
-            return Future.succeededFuture(
-                    run.flatMap(last -> last.partition().upkeep().lastRows()));
+            return Future.succeededFuture(run.flatMap(last -> ParentRows.of(last.partition())));
         }));
     }
 
     /** Gives the next replica the rows of the parent whose files it has. Any thread, before {@link #attach}. */
-    public void inherit(Snapshots.Subject rows) {
+    public void inherit(ParentRows rows) {
         inherited = Optional.of(rows);
     }
 
@@ -231,7 +229,7 @@ public final class PartitionVerticle extends VerticleBase {
                 own.member());
         run = Optional.of(next);
         hasReplica = true;
-        inherited.ifPresent(next.partition().upkeep()::inherit);
+        inherited.ifPresent(rows -> rows.passTo(next.partition()));
         inherited = Optional.empty();
         next.start();
     }

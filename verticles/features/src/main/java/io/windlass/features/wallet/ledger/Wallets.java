@@ -193,7 +193,7 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
 
     /** The constant fields of an account, even if it has left. */
     public AccountProfile profile(long handle) {
-        return present(handle).map(WalletAccount::profile).orElseGet(() -> departed.profile(handle));
+        return departed.has(handle) ? departed.profile(handle) : account(handle).profile();
     }
 
     /** Returns account {@code number}, from 1 to {@link #accountCount}, unless it has left. */
