@@ -317,10 +317,6 @@ public abstract class Wallets extends CurrencyTables implements ChannelState {
                 || (hasBegunAny() && begun(source.name(), new Id128(high, low)) != 0);
     }
 
-    public String nameOf(Currency currency) {
-        return text(currency.nameReference());
-    }
-
     public long catalogNumber() {
         return Catalog.number(registry().number(), stripes.count());
     }

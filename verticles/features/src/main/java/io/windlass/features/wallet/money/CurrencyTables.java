@@ -1,9 +1,11 @@
 package io.windlass.features.wallet.money;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,10 +13,12 @@ import java.util.Optional;
 public abstract class CurrencyTables {
     private final Rows<Currency> currencies;
     private final Rows<Registry> registries;
+    private final ByteStore texts;
 
     protected CurrencyTables(TableSource source) {
         this.currencies = source.rows(Currency.ROWS);
         this.registries = source.rows(Registry.ROWS);
+        this.texts = source.bytes();
     }
 
     public Registry registry() {
@@ -53,6 +57,10 @@ public abstract class CurrencyTables {
 
     public Optional<Currency> findCurrency(String code) {
         return allCurrencies().stream().filter(row -> row.code().equals(code)).findFirst();
+    }
+
+    public String nameOf(Currency currency) {
+        return new String(texts.get(currency.nameReference()), StandardCharsets.UTF_8);
     }
 
     public void register(Currency currency) {
