@@ -46,7 +46,7 @@ class SplitRefusalsIT {
     void theChildrenOfMoneyMustHaveRoomForNewAccounts() throws IOException {
         try (LocalNode node = new LocalNode(data, List.of("systems=wallet", "memory.tables=8000000"))) {
             Client http = node.client();
-            AtomicInteger opened = new AtomicInteger();
+            int opened = 0;
             String account = "{\"currency\":\"USD\",\"metadata\":{\"a\":\"%s\",\"b\":\"%<s\",\"c\":\"%<s\"}}"
                     .formatted("n".repeat(1_000));
 
@@ -54,13 +54,12 @@ class SplitRefusalsIT {
                             .status()
                     == 200) {
                 for (int i = 0; i < 20; i++) {
-                    http.put("/v1/accounts/a" + opened.incrementAndGet(), account)
-                            .expect(201);
+                    http.put("/v1/accounts/a" + opened++, account).expect(201);
                 }
             }
 
             refused(http, MONEY, 507, "could open no account").has("/code", "storage-full");
-            assertTrue(opened.get() > 0);
+            assertTrue(opened > 0);
         }
     }
 
