@@ -78,7 +78,7 @@ function topbar() {
       aria-keyshortcuts="/" placeholder="Name, email, id or reference"></form>
     <span class="quiet wide">Node ${session.info.node_id} · tenant ${session.caller?.tenant}</span>
     ${isOn(alerts) ? firingBadge() : nothing}
-    <span class="badge ${live.isOpen ? 'good' : 'warn'}">${live.isOpen ? 'live' : 'connecting'}</span>
+    <span class="badge ${live.isOpen ? 'good wide' : 'warn'}">${live.isOpen ? 'live' : 'connecting'}</span>
     ${key() && html`<button class="small" @click=${() => useKey('')}>Sign out</button>`}
   </header>`;
 }

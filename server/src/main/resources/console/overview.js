@@ -25,9 +25,6 @@ const readable = () => SECTIONS.filter((section) => isOn(section) && may(`${sect
 /** Whether the key hides objects, so that an empty result says nothing about them. */
 const isLimited = () => SECTIONS.some((section) => section.count && isOn(section) && !may(`${section.system}:read:`));
 
-/** The subject of a sentence about an empty result. */
-const nothingSeen = () => (isLimited() ? 'Nothing that this key can read' : 'Nothing');
-
 /** @type {Map<() => Promise<unknown>, Reading>} */
 const readings = new Map();
 
@@ -105,7 +102,7 @@ function figureCard({ title, section, tab = '', read, show }) {
 
 /** @param {{section: Section, text: string, href: string}[]} rows @param {string} label @param {unknown} none */
 const links = (rows, label, none) => table(label, [
-  { label, cell: (row) => html`<a class="wraps" href=${row.href}>${row.text}</a>` },
+  { label, cell: (row) => link(row.href, row.text) },
   { label: 'Section', cell: (row) => badge(row.section.title) },
 ], rows, none);
 
@@ -117,7 +114,8 @@ function attention(sections) {
     return [...result, ...unread].map((item) => ({ section, ...item }));
   });
   const isDone = sections.every((section) => !section.attention || known(section.attention)?.isDone);
-  return { rows, none: html`<p class="quiet">${isDone ? `${nothingSeen()} needs attention.` : 'Checking…'}</p>` };
+  const calm = isLimited() ? 'This key cannot check everything. The rest is in order.' : 'Nothing needs attention.';
+  return { rows, none: html`<p class="quiet">${isDone ? calm : 'Checking…'}</p>` };
 }
 
 async function overviewPage() {
@@ -156,12 +154,15 @@ async function searchPage() {
     (await section.search?.(text) ?? []).flatMap((hit) => (hit ? [{ section, ...hit }] : [])))));
   const found = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const hits = found.filter((hit, i) => !hit.isGap && found.findIndex((one) => one.href === hit.href) === i);
-  const gaps = found.filter((hit) => hit.isGap).map((gap) => html`<p class="quiet">${link(gap.href, gap.text)}</p>`);
+  const gaps = found.filter((hit, i) => hit.isGap && found.findIndex((one) => one.text === hit.text) === i)
+    .map((gap) => html`<p class="quiet">${link(gap.href, gap.text)}</p>`);
   const failures = results.flatMap((result, i) => (result.status === 'rejected'
     ? [notice(`${sections[i].title} could not be searched: ${messageOf(result.reason)}`, 'warn')] : []));
   if (hits.length === 1 && failures.length + gaps.length === 0 && text === query('q')) go(hits[0].href, true);
+  const none = gaps.length > 0 ? 'Nothing was found in what was searched.'
+    : `Nothing ${isLimited() ? 'that this key can read ' : ''}was found.`;
   return html`${heading('Search', { about: html`Results for <code>${text}</code>` })}${failures}
-    ${card('', links(hits, 'Result', empty(`${nothingSeen()} was found. Try the beginning of a name, `
+    ${card('', links(hits, 'Result', empty(`${none} Try the beginning of a name, `
       + 'a guest\'s email address, a whole id or a reference.')))}${gaps}`;
 }
 

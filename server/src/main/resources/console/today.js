@@ -46,21 +46,23 @@ function merged(hours, keyOf) {
 
 const byHour = (/** @type {Hour[]} */ hours) => merged(hours, (hour) => `${hour.start} ${hour.currency}`);
 
-/** The transfers that this tab has added up. @type {{from: string, cut?: string, hours: Hour[]}} */
+/** What this tab has added up. @type {{from: string, cluster?: string, cut?: string, hours: Hour[]}} */
 let moved = { from: '', hours: [] };
 
 /** Reads on from the last answer, so that the node reads each event of its log once for this tab. */
 async function readTransfers() {
   const from = midnight();
-  let sums = moved.from === from ? moved : { from, hours: [] };
+  // A restore makes a new cluster, which lacks the last transfers.
+  const { cluster_id: cluster } = await get('/v1/info');
+  let sums = moved.from === from && moved.cluster === cluster ? moved : { from, hours: [] };
   let isPartial = true;
   for (const end = Date.now() + TURN_MILLIS; isPartial && Date.now() < end;) {
     const page = await get('/v1/audit/transfer-volume', { from, after: sums.cut }).catch((error) => {
-      // After a restore, the log ends before the cut.
+      // On an older copy of the data, the log ends before the cut.
       if (error instanceof Problem && error.status === 400) moved = { from: '', hours: [] };
       throw error;
     });
-    moved = sums = { from, cut: page.cut, hours: byHour([...sums.hours, ...page.hours]) };
+    moved = sums = { from, cluster, cut: page.cut, hours: byHour([...sums.hours, ...page.hours]) };
     isPartial = !page.complete;
   }
   return { ...sums, isPartial, at: Date.now() };

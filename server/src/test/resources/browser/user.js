@@ -64,6 +64,8 @@ Reflect.set(window, 'user', {
       ...(scrollWidth > clientWidth ? [`the page is ${scrollWidth} px wide`] : []),
       ...[...document.querySelectorAll('td.number, td button')].filter(isCut)
         .map((one) => `cut: ${plain(one.textContent)}`),
+      ...[...document.querySelectorAll('.records td')].filter((one) => one.scrollWidth > one.clientWidth + 1)
+        .map((one) => `overlaps: ${plain(one.textContent)}`),
       ...performance.getEntriesByType('resource').map(({ name }) => name)
         .filter((name) => !name.startsWith(location.origin) && !name.startsWith('data:')),
       ...errors,

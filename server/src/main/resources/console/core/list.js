@@ -1,5 +1,5 @@
 /** Lists with filters and pages. */
-import { Problem, find, get } from './api.js';
+import { Problem, get } from './api.js';
 import { filters as filterForm } from './forms.js';
 import { here, query } from './router.js';
 import { card, empty, html, nothing, notice, number, table } from './ui.js';
@@ -9,18 +9,19 @@ import { card, empty, html, nothing, notice, number, table } from './ui.js';
 const PAGE = 25;
 const PAGE_MAX = 1000;
 const HITS_MAX = 8;
-const EMPTY_PAGES_MAX = 20;
+const SHORT_PAGES_MAX = 20;
 const SEARCHED_PAGES_MAX = 3;
 
 /**
- * A page that a filter has left empty may have a next one. Reads up to `max` of those.
+ * A short or empty page may have a next one. Joins up to `max` of those to it, until it has `least` rows.
  * @param {(cursor: string) => Promise<Json>} read @param {string} member @param {string} cursor @param {number} max
  * @returns {Promise<Json>}
  */
-async function firstFilled(read, member, cursor, max) {
+async function filled(read, member, cursor, max, least = 1) {
   const page = await read(cursor);
-  return max > 0 && page?.next_cursor && page[member].length === 0
-    ? firstFilled(read, member, page.next_cursor, max - 1) : page;
+  if (max === 0 || !page.next_cursor || page[member].length >= least) return page;
+  const rest = await filled(read, member, page.next_cursor, max - 1, least - page[member].length);
+  return { ...rest, [member]: [...page[member], ...rest[member]] };
 }
 
 /**
@@ -46,7 +47,7 @@ export async function list({
   let content;
   try {
     const read = (/** @type {string} */ from) => get(path, { limit: PAGE, ...parameters, ...chosen, cursor: from });
-    const page = await firstFilled(read, member, query(cursor), EMPTY_PAGES_MAX);
+    const page = await filled(read, member, query(cursor), SHORT_PAGES_MAX, PAGE);
     await Promise.all(page[member].map(async (/** @type {object} */ row) => Object.assign(row, await extend?.(row))));
     content = html`${table(title || member, columns, page[member], isFiltered ? empty('Nothing matches.') : none)}
       ${query(cursor) || page.next_cursor ? html`<div class="row end">
@@ -101,8 +102,14 @@ export function begins(name, text) {
  */
 export async function hits({ path, member, hit, href, parameters, matches }) {
   const read = (/** @type {string} */ cursor) => (
-    find(path, { limit: matches ? PAGE_MAX : HITS_MAX, ...parameters, cursor }));
-  const page = await firstFilled(read, member, '', SEARCHED_PAGES_MAX);
+    get(path, { limit: matches ? PAGE_MAX : HITS_MAX, ...parameters, cursor }));
+  let page;
+  try {
+    page = await filled(read, member, '', SEARCHED_PAGES_MAX);
+  } catch (error) {
+    if (!(error instanceof Problem) || ![400, 403, 404, 410].includes(error.status)) throw error;
+    if (error.status === 403) return [{ text: `This key cannot search all ${member}.`, href, isGap: true }];
+  }
   const rows = page?.[member].filter(matches ?? Boolean) ?? [];
   const isCut = rows.length > HITS_MAX || (!matches && page?.next_cursor);
   const gap = isCut ? `More ${member} may match.`

@@ -300,7 +300,8 @@ export class MapElement extends HTMLElement {
   }
 
   disconnectedCallback() {
-    this.#sheet?.remove();
+    // Leaflet fires this event some time after a resize, also on a map that is gone.
+    this.#sheet?.off('moveend').remove();
     this.#sheet = this.#layers = this.#markers = this.#subject = undefined;
     this.#drawn = '';
     this.replaceChildren();

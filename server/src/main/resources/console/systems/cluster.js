@@ -11,6 +11,16 @@ import {
 
 const LAG_MICROS = 1_000_000;
 
+/** What each state of a split means for clients. @type {Record<string, string>} */
+const SPLIT_STATES = {
+  draining: 'waits for open transfers, and requests wait for it', forking: 'starts the new partitions',
+  waiting: 'will be tried again', failed: 'has failed, and nothing has changed',
+};
+
+/** @param {Json} split */
+const splitText = ({ group, count, state, detail }) => `The split of ${group} into ${count} partitions ${
+  SPLIT_STATES[state] ?? 'is being prepared'}${detail ? `: ${detail}` : ''}`;
+
 /** @param {Json} state of the cluster */
 function operations(state) {
   if (state.nodes.length < 2) return [];
@@ -57,16 +67,19 @@ function partitions(state, info) {
 async function nodesPage() {
   const [state, info] = await Promise.all([get('/v1/cluster'), get('/v1/info')]);
   const count = (/** @type {(row: Json) => boolean} */ test) => state.partitions.filter(test).length;
+  const health = (/** @type {Json} */ { name, up }) => {
+    if (!up) return 'down';
+    return count((row) => row.missing.includes(name)) > 0 ? 'sick' : 'up';
+  };
   return html`${sectionHeading(cluster, operations(state))}
   ${state.rebalancing ? notice(`A rebalance is running: ${counted(state.moves.length, 'move')} left.`, 'warn') : ''}
-  ${state.splits.map((/** @type {Json} */ { group, count: to, state: step, detail }) => notice(
-    `The split of ${group} into ${to} partitions: ${step}${detail && `, since ${detail}`}.`,
-    step === 'failed' ? 'bad' : 'warn'))}
+  ${state.splits.map((/** @type {Json} */ split) => (
+    notice(`${splitText(split)}.`, split.state === 'failed' ? 'bad' : 'warn')))}
   ${info.partitions.map((/** @type {Json} */ row) => row.failure
     && notice(`This node's replica of partition ${row.partition} has failed: ${row.failure}`, 'bad'))}
   ${card('Nodes', table('Nodes', [
     { label: 'Node', cell: (node) => `${node.name}${node.name === info.node_id ? ' (this one)' : ''}` },
-    { label: 'Status', cell: (node) => badge(node.leaving ? 'leaving' : (node.up ? 'up' : 'down')) },
+    { label: 'Status', cell: (node) => badge(node.leaving ? 'leaving' : health(node)) },
     { label: 'Version', cell: (node) => node.version },
     { label: 'Zone', cell: (node) => node.zone },
     { label: 'Replicas', number: true, cell: (node) => count((row) => row.replicas.includes(node.name)) },
@@ -108,6 +121,7 @@ function loadPage() {
     card(label, chart(`${label} in the last two minutes`, { series })));
   const ports = ticks.at(-1)?.ports ?? [];
   return html`${sectionHeading(cluster)}
+  <p class="quiet">Transfers and commits are those of the partitions that this node leads.</p>
   ${figures({
     'Transfers a second': number(transfers.at(-1)?.[1]),
     'Peak in two minutes': number(Math.max(0, ...transfers.map(([, rate]) => rate))),
@@ -145,6 +159,7 @@ async function attention() {
       const sick = state.partitions.filter((/** @type {Json} */ row) => row.missing.includes(name));
       return up && sick.length > 0 && `Node ${name} has ${counted(sick.length, 'sick replica')}`;
     }),
+    ...say(state.splits, splitText),
     ...say(state.partitions, (row) => !row.leader && `Partition ${row.partition} has no leader`),
     ...say(info.partitions, (row) => row.failure && `Partition ${row.partition} has failed: ${row.failure}`),
     ...say(ticks.at(-1)?.replicas ?? [], (row) => row.lag_micros > LAG_MICROS

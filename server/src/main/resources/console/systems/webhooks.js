@@ -12,7 +12,8 @@ const LATE_SECONDS = 300;
 
 const path = (/** @type {string} */ name) => url`/v1/webhooks/${name}`;
 const address = (/** @type {string} */ name) => url`/console/webhooks/${name}`;
-const status = (/** @type {Json} */ webhook) => badge(webhook.disabled ? 'disabled' : 'active');
+const status = (/** @type {Json} */ { disabled, consecutive_failures: failures }) => (
+  disabled || failures > 0 ? badge(disabled ? 'disabled' : 'failing', 'bad') : badge('active'));
 const secret = (/** @type {Json} */ answer) => html`
   <p>Copy the signing secret now. The node does not show it again.</p>${code(answer.secret)}`;
 
@@ -65,12 +66,12 @@ const resend = (name, delivery) => action({
 async function detail({ name }) {
   const { document: webhook, headers } = await getToEdit(path(name));
   const progress = await get(`${path(name)}/status`);
-  return html`${heading(html`${name} ${status(webhook)}`, {
+  return html`${heading(html`${name} ${status({ ...webhook, ...progress })}`, {
     parents: [{ text: 'Webhooks', href: '/console/webhooks' }], actions: changes(name, webhook, headers) })}
   ${card('Subscription', facts({
     URL: id(webhook.url), Events: id(webhook.events.join(', ')), Position: id(progress.position),
-    Lag: duration(progress.lag_seconds), Delivered: number(progress.delivered), Failed: number(progress.failed),
-    'Last error': progress.last_error, Warnings: progress.warnings.join(' ') || 'None',
+    Lag: duration(progress.lag_seconds), Pending: number(progress.pending), Delivered: number(progress.delivered),
+    Failed: number(progress.failed), 'Last error': progress.last_error, Warnings: progress.warnings.join(' ') || 'None',
   }))}
   ${await list({
     title: 'Deliveries', path: `${path(name)}/deliveries`, member: 'deliveries', parameters: { limit: undefined },
@@ -94,6 +95,7 @@ const listing = async () => html`${sectionHeading(webhooks, create())}${await li
     { label: 'Name', cell: (row) => link(address(row.webhook_id), row.webhook_id) },
     { label: 'Status', cell: status },
     { label: 'Lag', number: true, cell: (row) => duration(row.lag_seconds) },
+    { label: 'Pending', number: true, cell: (row) => number(row.pending) },
     { label: 'Failed', number: true, cell: (row) => number(row.failed) },
     { label: 'URL', cell: (row) => id(row.url) },
     { label: 'Events', cell: (row) => row.events.join(', ') },

@@ -31,7 +31,7 @@ async function metricList(all) {
   return card('All metrics', html`${filters([{ name: 'q', label: 'Name or description', type: 'search' }])}
     ${paged('Metrics', [
     { label: 'Name', cell: ({ name, type }) => html`
-        <a class="wraps" href=${queryAddress(firstQuery(name, type))}><code>${name}</code></a>` },
+        <a href=${queryAddress(firstQuery(name, type))}><code>${name}</code></a>` },
     { label: 'Type', cell: (row) => row.type },
     { label: 'Description', cell: (row) => html`<span class="prose">${row.help}</span>` },
   ], rows.filter((row) => passes(row.name, row.help)), all.length > 0 ? empty('Nothing matches.') : empty(

@@ -44,7 +44,7 @@ const targetTable = (rows, discoveryErrors, none) => html`
   ${paged('Targets', [
     { label: 'Target', cell: ({ labels: { job, instance }, scrapeUrl }) => html`
       ${link(queryAddress(`up{${pairs({ job: job ?? '', instance }).join(', ')}}`), instance)}
-      <p class="quiet wide"><code>${scrapeUrl || 'this node'}</code></p>` },
+      <p class="quiet wide"><code>${scrapeUrl || 'the node\'s own meters'}</code></p>` },
     { label: 'Health', cell: health },
     { label: 'Labels', cell: ({ labels }) => chips(pairs(labels).filter((pair) => !pair.startsWith('instance='))) },
     { label: 'Last scrape', cell: (row) => (row.health === 'unknown' ? 'not yet' : time(row.lastScrape)) },

@@ -5,7 +5,7 @@ import { list } from '../../core/list.js';
 import {
   badge, card, counted, empty, figures, heading, html, id, nothing, number, source, table, time,
 } from '../../core/ui.js';
-import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
+import { amountColumn, page, statusFilter, to } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -67,8 +67,10 @@ const assign = (entry) => action({
 export const entryList = () => list({
   path: '/v1/psp/entries', member: 'entries', filters: [statusFilter('OPEN', 'PENDING', 'MATCHED', 'ASSIGNED')],
   none: empty('The node has read no balance transactions of Stripe.'),
-  columns: [{ label: 'Entry', cell: (row) => id(row.entry_id) }, amountColumn('Amount'), STATUS,
-    { label: 'Reference', cell: (row) => row.reference }, { label: 'Reason', cell: (row) => row.reason },
+  columns: [{ label: 'Entry', cell: (row) => id(row.entry_id) }, amountColumn('Amount'),
+    { label: 'Status', cell: (row) => badge(row.status, row.status === 'OPEN' ? 'bad' : undefined) },
+    { label: 'Reference', cell: (row) => row.reference || undefined },
+    { label: 'Reason', cell: (row) => row.reason || undefined },
     { label: 'Created', cell: (row) => time(row.created_at) },
     { label: '', cell: (row) => (row.status === 'OPEN' ? assign(row) : nothing) }],
 });

@@ -183,6 +183,13 @@ function story(stay) {
   ].filter(Boolean));
 }
 
+/** A refund at the provider leaves a paid stay a balance that is never collected. @param {Json} stay */
+function debt({ status: word, balance, currency }) {
+  const isOwed = balance?.startsWith('-');
+  return isZero(balance) || !(isOwed || word === 'PENDING') ? nothing
+    : notice(`The guest ${isOwed ? 'is owed' : 'owes'} ${money(balance.replace('-', ''), currency)}.`, 'warn');
+}
+
 /** @type {import('../../core/router.js').View} */
 export async function reservationPage({ name }) {
   const stay = await get(url`/v1/reservations/${name}`);
@@ -199,6 +206,7 @@ export async function reservationPage({ name }) {
       { text: 'Reservations', href: '/console/hotels/reservations' }],
     about: id(name), actions: [changes(stay), isStuck ? retryRefund(stay) : nothing] })}
   ${isStuck ? notice('A refund has not reached the guest.', 'bad') : nothing}
+  ${debt(stay)}
   ${change && notice(`A change to ${change.rooms} × ${change.room_type} from ${change.check_in} to ${change.check_out}
     waits for its payment.`, 'warn')}
   ${columns(card('Stay', facts({

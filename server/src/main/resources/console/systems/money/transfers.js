@@ -145,7 +145,7 @@ export async function transferPage({ name }) {
   ${columns(card('Transfer', facts({
     From: to('account', transfer.from_account), To: to('account', transfer.to_account), Time: time(transfer.time),
     'Rejected with': transfer.code && id(transfer.code), Description: transfer.description,
-    'Value date': transfer.value_date, Reversed: unlessZero(reversed, currency),
+    Reference: transfer.reference, 'Value date': transfer.value_date, Reversed: unlessZero(reversed, currency),
     Reverses: transfer.reverses && opposite(transfer.reverses),
     Hold: transfer.hold_id && id(transfer.hold_id, page.hold(transfer)), ...metadataOf(transfer.metadata),
   })), steps && card('Phases', phases(steps)))}

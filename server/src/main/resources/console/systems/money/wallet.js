@@ -87,10 +87,11 @@ async function search(text) {
   });
   const account = (/** @type {Json} */ one) => (
     { text: `Account ${one.account_id}`, href: page.account(one.account_id) });
+  const prefix = readPrefix('wallet').startsWith(text) ? readPrefix('wallet') : text;
   return (await Promise.all([
     find(url`/v1/accounts/${text}`).then((found) => found && account(found)),
-    hits({ path: '/v1/accounts', member: 'accounts', parameters: { prefix: text }, hit: account,
-      href: url`/console/wallet?prefix=${text}` }),
+    hits({ path: '/v1/accounts', member: 'accounts', parameters: { prefix }, hit: account,
+      href: url`/console/wallet?prefix=${prefix}` }),
     transfers('transaction_id'), transfers('reference'),
     hits({ path: '/v1/holds', member: 'holds', matches: (one) => begins(one.hold_id, text),
       href: '/console/wallet/holds', hit: (one) => ({ text: `Hold on ${one.from_account}`, href: page.hold(one) }) }),

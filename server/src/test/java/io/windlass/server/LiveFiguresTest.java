@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -40,7 +41,9 @@ class LiveFiguresTest {
         first.counted(type("TransferRefused"), 192);
         first.counted(type("AccountOpened"), 3);
         first.committed(2_000_000);
-        second.counted(type("Transferred"), 5);
+        second.counted(type("TransferNoted"), 5);
+        succeeded(1).increment(8_000);
+        succeeded(2).increment(5);
         second.committed(1_000_000);
         second.synced(700, 900_000);
         JsonObject one = partition(0, 2);
@@ -122,6 +125,12 @@ class LiveFiguresTest {
 
     private PartitionMeters meters(int partition) {
         return new PartitionMeters(registry, partition, Features.all());
+    }
+
+    private Counter succeeded(int partition) {
+        return registry.get("windlass_business_events")
+                .tags("partition", Integer.toString(partition), "type", "transfer.succeeded")
+                .counter();
     }
 
     private static int type(String name) {

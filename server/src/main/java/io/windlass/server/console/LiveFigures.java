@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 public final class LiveFigures implements Document {
     private static final List<String> PORTS = List.of("http", "binary");
 
-    /** The event type that records a transfer, whichever protocol requested it. */
-    private static final String TRANSFER = "Transferred";
+    /** The business event of a transfer, whichever events of the log have carried it out. */
+    private static final String TRANSFER = "transfer.succeeded";
 
     private final MeterRegistry registry;
     private final Supplier<List<Integer>> partitions;
@@ -92,7 +92,7 @@ public final class LiveFigures implements Document {
             out.number("partition", number);
             gauge(out, "position", of("windlass_position", number));
             counter(out, "events", of("windlass_events", number));
-            counter(out, "transfers", of("windlass_events", number).tag("type", TRANSFER));
+            counter(out, "transfers", of("windlass_business_events", number).tag("type", TRANSFER));
             counter(out, "bytes", of("windlass_log_bytes", number));
             timer(out, "frame", of("windlass_frame_commit", number));
             timer(out, "sync", of("windlass_log_sync", number));

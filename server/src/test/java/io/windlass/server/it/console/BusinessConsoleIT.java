@@ -129,7 +129,45 @@ class BusinessConsoleIT {
         user.searches("grub").sees("Reservation of Maria Gruber").sees("User u1, Gus Gruber");
         user.searches("Maria@Example.org").sees("Check-out");
         user.searches("order-1").sees("30.25 USD").sees("pay-1");
-        user.searches("invoice-1199").sees("t-1199");
+        user.searches("invoice-1199").sees("t-1199").sees("Reference invoice-1199");
+    }
+
+    @Test
+    void aKeyWithPrefixesFindsItsAccountsAndIsToldWhatWasNotSearched() {
+        String key = client(1, "\"wallet:read:bank\",\"hotel:read:h1\"").key();
+        try {
+            signIn(key).searches("ba").sees("Account bankers");
+            user.searches("maria@example.org").sees("This key cannot search all reservations.");
+            user.sees("Nothing was found in what was searched.");
+        } finally {
+            signIn(shop.key());
+        }
+    }
+
+    @Test
+    void longNamesPushNoColumnOutOfItsCardAndAGuestsDebtIsNamed() {
+        Client other = client(3, "\"read\",\"write\",\"operate\"");
+        fill(other, 1);
+        String name = "customers-of-the-northern-branch-maria-fernandez-de-la-vega";
+        other.put("/v1/accounts/" + name, "{\"currency\":\"EUR\",\"kind\":\"external\"}")
+                .expect(201);
+        other.post("/v1/transfers", transfer(name, name, "c0", "1.00")).expect(200);
+        String stay = other.post(
+                        "/v1/reservations/draft",
+                        "{\"hotel_id\":\"h1\",\"room_type\":\"double\",\"check_in\":\""
+                                + LocalDate.now(ZoneOffset.UTC).plusDays(9) + "\",\"check_out\":\""
+                                + LocalDate.now(ZoneOffset.UTC).plusDays(10) + "\",\"guest\":{\"name\":\"Ida\"}}")
+                .at("/reservation_id");
+        other.post("/v1/reservations", "{\"reservation_id\":\"" + stay + "\",\"return_url\":\"https://shop.example/\"}")
+                .has("/status", "PENDING");
+        try {
+            signIn(other.key()).goesTo("Wallet").clicks("Transfers").sees(name);
+            String fits = "[...document.querySelectorAll('.scroll')].every(one => one.scrollWidth <= one.clientWidth)";
+            assertEquals(true, user.browser().evaluate(fits));
+            user.searches(stay).sees("The guest owes 9.00 USD.");
+        } finally {
+            signIn(shop.key());
+        }
     }
 
     @Test
@@ -143,6 +181,11 @@ class BusinessConsoleIT {
         user.browser().await(marked + " > 0 && " + marked + " < 1200");
         String policy = shop.get("/").header("Content-Security-Policy");
         assertTrue(policy.startsWith("default-src 'self';") && policy.endsWith("data: " + tileOrigin()), policy);
+    }
+
+    private static ConsoleUser signIn(String key) {
+        user.browser().evaluate("sessionStorage.setItem('windlass-key', '" + key + "')");
+        return user.opens("/", DESKTOP);
     }
 
     private static void fill(Client tenant, int count) {

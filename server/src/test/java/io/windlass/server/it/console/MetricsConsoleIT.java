@@ -110,7 +110,7 @@ class MetricsConsoleIT {
         owner.get("/v1/scrapes/shop").has("/targets/0", target);
         String error = "line 1 is not in the text format of Prometheus";
         user.goesTo("Overview").clicks("The target " + target + " is down: " + error);
-        user.sees("1 of 2 up").seesNo("this node").findsNoFault("targets").clicks("Scrape jobs");
+        user.sees("1 of 2 up").seesNo("own meters").findsNoFault("targets").clicks("Scrape jobs");
         user.clicks("shop").clicks("Delete").clicks("Delete").sees("No scrape jobs yet.");
         owner.get("/v1/scrapes/shop").expect(404);
     }

@@ -66,13 +66,15 @@ class ShellConsoleIT {
         signIn(key, "/console/webhooks", DESKTOP).sees("tenant 3").cannotClick("Add webhook");
         user.goesTo("Keys").sees("wallet:write:shop-").cannotClick("Create key");
         user.goesTo("Overview").cannotClick("Load all samples").findsNoFault("few-grants");
-        user.searches("shop-1").sees("Nothing that this key can read was found.");
+        user.searches("shop-1").sees("This key cannot search all webhooks.");
         Object allowed = user.browser().evaluate("""
                                 import('/console/core/session.js').then(({ may }) => [
                                   'wallet:write', 'wallet:write:shop-1', 'wallet:write:bank',
                                   'wallet:read', 'leaderboards:write', 'leaderboards:read',
                                   'keys:write', 'cluster:operate'].filter(may).join())""");
         assertEquals("wallet:write,wallet:write:shop-1,leaderboards:write", allowed);
+        signIn(key(3, "\"keys:read\""), "/console/search?q=shop-1", DESKTOP)
+                .sees("Nothing that this key can read was found.");
     }
 
     @ParameterizedTest
@@ -109,7 +111,7 @@ class ShellConsoleIT {
         String message = "{\"message_id\":\"" + name + "\",\"event\":\"shop.opened\",\"data\":{}}";
         owner.post("/v1/webhooks/announcements", message).has("/webhooks", "1");
         user.sees("shop.opened").findsNoFault("webhook");
-        user.goesTo("Webhooks").findsNoFault("webhooks");
+        user.goesTo("Webhooks").sees(name + " failing").findsNoFault("webhooks");
         user.browser().await("/^[0-9]+ (s|min)$/.test(document.querySelector('td[data-label=Lag]')?.innerText)");
         user.goesTo("Overview").sees("The webhook " + name + " is failing").searches(name);
         user.clicks("Delete").clicks("Delete").sees("No webhooks yet.");
