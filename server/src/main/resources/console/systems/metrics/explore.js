@@ -2,7 +2,7 @@
 import { Problem, get, withQuery } from '../../core/api.js';
 import { filters, input } from '../../core/forms.js';
 import { go, here, query, refresh } from '../../core/router.js';
-import { card, columns, empty, html, id, link, nothing, notice, part, source, time } from '../../core/ui.js';
+import { badge, card, columns, empty, html, id, link, nothing, notice, part, source, time } from '../../core/ui.js';
 import { chart } from '../../core/chart.js';
 import { editor, selector } from './editor.js';
 import { chips, graph, linesOf, paged, pairs, passes, queryAddress, rangeChoice, stepSeconds } from './parts.js';
@@ -32,7 +32,7 @@ async function metricList(all) {
     ${paged('Metrics', [
     { label: 'Name', cell: ({ name, type }) => html`
         <a href=${queryAddress(firstQuery(name, type))}><code>${name}</code></a>` },
-    { label: 'Type', cell: (row) => row.type },
+    { label: 'Type', cell: (row) => row.type && badge(row.type) },
     { label: 'Description', cell: (row) => html`<span class="prose">${row.help}</span>` },
   ], rows.filter((row) => passes(row.name, row.help)), all.length > 0 ? empty('Nothing matches.') : empty(
     'No metrics yet. Scrape an exporter, or send samples by remote_write or OTLP.',
