@@ -109,6 +109,23 @@ class WalletSplitTest {
     }
 
     @Test
+    void oldEventsOfDepartedAccountsKeepTheirOpeningAndTheMetadataThatTheySet() {
+        PartitionedWallet one = new PartitionedWallet(1).funded();
+        for (int i = 1; i <= 4; i++) {
+            one.act(in(i), "metadata", "metadata", Map.of("note", "first"));
+            one.act(in(i), "metadata", "metadata", Map.of("note", "second"));
+        }
+        Map<String, Object> query = Map.of("types", "MetadataSet");
+        String before = one.call("GET /v1/events", query);
+        String events = before.substring(before.indexOf('['), before.lastIndexOf(']'));
+
+        one.split();
+        one.split();
+
+        has(one.call("GET /v1/events", query), events, "'note':'first'", "'note':'second'");
+    }
+
+    @Test
     void aHoldExpiresOnceAfterItsSidesHaveParted() {
         wallet.hold("h", in(1), in(2), "3.00", "expires_in", 60L);
         wallet.split();

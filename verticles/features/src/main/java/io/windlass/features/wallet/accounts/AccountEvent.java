@@ -190,6 +190,13 @@ public sealed interface AccountEvent extends WalletEvent {
         }
 
         @Override
+        public Answer answer(Wallets state, Moment moment) {
+            AccountProfile profile = state.profile(change.handle());
+            return Answer.done(AccountDocument.of(state, profile, change.after(), moment.sequence(), moment)
+                    .with(metadata));
+        }
+
+        @Override
         public Command<Wallets> cause(Wallets state) {
             return new AccountCommand.SetMetadata(change.target(state), metadata);
         }

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 record AccountDetail(
         long handle, long openedAtNanos, long idReference, long metadataReference, long bodyHash, Skips skips) {
     static final RowType<AccountDetail> ROWS = new Layout();
+    static final int OPENED_AT = 1;
     static final int ID_REFERENCE = 2;
     static final int METADATA_REFERENCE = 3;
     private static final int SKIPS = 5;
@@ -77,7 +78,7 @@ record AccountDetail(
         @Override
         public void write(AccountDetail row, long[] words, int at) {
             words[at] = row.handle;
-            words[at + 1] = row.openedAtNanos;
+            words[at + OPENED_AT] = row.openedAtNanos;
             words[at + ID_REFERENCE] = row.idReference;
             words[at + METADATA_REFERENCE] = row.metadataReference;
             words[at + 4] = row.bodyHash;
@@ -90,7 +91,7 @@ record AccountDetail(
         public AccountDetail read(long[] words, int at) {
             return new AccountDetail(
                     words[at],
-                    words[at + 1],
+                    words[at + OPENED_AT],
                     words[at + ID_REFERENCE],
                     words[at + METADATA_REFERENCE],
                     words[at + 4],

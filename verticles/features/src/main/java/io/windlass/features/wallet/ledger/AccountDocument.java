@@ -61,6 +61,10 @@ public record AccountDocument(
                 state.heritage().ancestry(now).partitionAt(sequence) + ":" + sequence);
     }
 
+    public AccountDocument with(Metadata newMetadata) {
+        return new AccountDocument(accountId, profile, currency, standing, newMetadata, lastPosition);
+    }
+
     @Override
     public void write(DocumentWriter out) {
         shown(new Described.Funds(currency, standing), Optional.empty()).write(out);

@@ -17,14 +17,15 @@ import java.util.BitSet;
  * this log need to be read.
  *
  * <pre>
- *   0 handle    1 the word {@link AccountRow#PACKED}    2 id reference
+ *   0 handle    1 the word {@link AccountRow#PACKED}    2 id reference    3 opened at
  * </pre>
  */
 final class DepartedAccounts {
-    static final RowType<long[]> ROWS = new WordRows("departed-accounts", 1, 3, 0);
+    static final RowType<long[]> ROWS = new WordRows("departed-accounts", 1, 4, 0);
 
     private static final int PACKED = 1;
     private static final int ID_REFERENCE = 2;
+    private static final int OPENED_AT = 3;
 
     /** Shorter metadata stays in the byte store, where a free block would cost as much. */
     private static final int FREED_BYTES_MIN = 128;
@@ -55,7 +56,8 @@ final class DepartedAccounts {
         if (metadata != 0 && bytes.get(metadata).length >= FREED_BYTES_MIN) {
             bytes.remove(metadata);
         }
-        rows.add(new long[] {handle, packed(handle), idReference(handle)});
+        long openedAt = details.word(handle, AccountDetail.OPENED_AT);
+        rows.add(new long[] {handle, packed(handle), idReference(handle), openedAt});
         noted.set((int) handle);
     }
 
@@ -84,7 +86,7 @@ final class DepartedAccounts {
         return new Id128(accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
     }
 
-    /** The profile of a departed account, without its opening and its metadata. */
+    /** The profile of a departed account, without its metadata and the hash of its opening. */
     AccountProfile profile(long handle) {
         long packed = packed(handle);
         AccountKind kind = AccountKind.CODES.get(AccountRow.kindCode(packed));
@@ -94,7 +96,7 @@ final class DepartedAccounts {
                 AccountRow.tenant(packed),
                 AccountRow.currency(packed),
                 kind,
-                0,
+                rows.word(handle, OPENED_AT),
                 idReference(handle),
                 0,
                 0);
