@@ -15,15 +15,15 @@ record SplitRoom(NodeConfig config, DiskBudget disk) {
     /** A child copies the open segment, and begins another. */
     private static final int SEGMENTS_NEEDED = 2;
 
-    /** A child of money has half of its parent's memory, and about three quarters of its tables. */
+    /** A child of money has half of its parent's memory and most of its tables; beyond this it may stop transfers. */
     private static final double MONEY_UTILIZATION_MAX = 2.0 / 3;
 
-    /** The reason why the children of a replica would have no memory for new rows. */
+    /** The reason why the children of a replica may not fit into their memory. */
     static Optional<String> crowding(PartitionGroup group, double utilization) {
         return group.kind() == GroupKind.MONEY && utilization >= MONEY_UTILIZATION_MAX
                 ? Optional.of("has a partition that uses " + Math.round(100 * utilization)
                         + " % of its memory, so its children"
-                        + " could open no account: raise its heap until they are rebalanced")
+                        + " may be full: raise its heap until they are rebalanced")
                 : Optional.empty();
     }
 

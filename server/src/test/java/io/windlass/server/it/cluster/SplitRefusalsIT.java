@@ -43,7 +43,7 @@ class SplitRefusalsIT {
     }
 
     @Test
-    void theChildrenOfMoneyMustHaveRoomForNewAccounts() throws IOException {
+    void theChildrenOfMoneyMustFitIntoTheirMemory() throws IOException {
         try (LocalNode node = new LocalNode(data, List.of("systems=wallet", "memory.tables=8000000"))) {
             Client http = node.client();
             int opened = 0;
@@ -58,7 +58,7 @@ class SplitRefusalsIT {
                 }
             }
 
-            refused(http, MONEY, 507, "could open no account").has("/code", "storage-full");
+            refused(http, MONEY, 507, "may be full").has("/code", "storage-full");
             assertTrue(opened > 0);
         }
     }

@@ -4,7 +4,6 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.rule.NamedRow;
-import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -17,24 +16,21 @@ import java.util.BitSet;
  * this log need to be read.
  *
  * <pre>
- *   0 handle    1 the word {@link AccountRow#PACKED}    2 id reference    3 opened at
+ *   0 handle    1 the word {@link AccountRow#PACKED}    2 id reference    3 opened at    4 metadata reference
  * </pre>
  */
 final class DepartedAccounts {
-    static final RowType<long[]> ROWS = new WordRows("departed-accounts", 1, 4, 0);
+    static final RowType<long[]> ROWS = new WordRows("departed-accounts", 1, 5, 0);
 
     private static final int PACKED = 1;
     private static final int ID_REFERENCE = 2;
     private static final int OPENED_AT = 3;
-
-    /** Shorter metadata stays in the byte store, where a free block would cost as much. */
-    private static final int FREED_BYTES_MIN = 128;
+    private static final int METADATA_REFERENCE = 4;
 
     private final Rows<long[]> rows;
     private final Rows<AccountRow> accounts;
     private final Rows<AccountDetail> details;
     private final Rows<NamedRow> names;
-    private final ByteStore bytes;
     private BitSet noted = new BitSet();
 
     DepartedAccounts(TableSource source) {
@@ -42,7 +38,6 @@ final class DepartedAccounts {
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
         this.names = source.rows(Wallets.NAMES);
-        this.bytes = source.bytes();
     }
 
     /** Whether an account that was opened in this log is one of them. Its own row is the likelier one to be cached. */
@@ -53,11 +48,8 @@ final class DepartedAccounts {
     /** Notes an account, whose rows the next {@link #dropRows} removes. */
     void add(long handle) {
         long metadata = details.word(handle, AccountDetail.METADATA_REFERENCE);
-        if (metadata != 0 && bytes.get(metadata).length >= FREED_BYTES_MIN) {
-            bytes.remove(metadata);
-        }
         long openedAt = details.word(handle, AccountDetail.OPENED_AT);
-        rows.add(new long[] {handle, packed(handle), idReference(handle), openedAt});
+        rows.add(new long[] {handle, packed(handle), idReference(handle), openedAt, metadata});
         noted.set((int) handle);
     }
 
@@ -86,7 +78,7 @@ final class DepartedAccounts {
         return new Id128(accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
     }
 
-    /** The profile of a departed account, without its metadata and the hash of its opening. */
+    /** The profile of a departed account, without the hash of its opening. */
     AccountProfile profile(long handle) {
         long packed = packed(handle);
         AccountKind kind = AccountKind.CODES.get(AccountRow.kindCode(packed));
@@ -98,7 +90,7 @@ final class DepartedAccounts {
                 kind,
                 rows.word(handle, OPENED_AT),
                 idReference(handle),
-                0,
+                rows.word(handle, METADATA_REFERENCE),
                 0);
     }
 }
