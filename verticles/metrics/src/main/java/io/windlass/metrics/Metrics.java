@@ -238,6 +238,7 @@ public final class Metrics {
 
     /** Flushes and closes the files. */
     public Future<Void> stop() {
+        scrapes.stopOwn();
         return Future.join(readers.stream().map(TopicReader::stop).toList())
                 .transform(done -> duty.stop())
                 .transform(done -> forwarding.stop())

@@ -103,10 +103,7 @@ public final class Scraper {
      * @param isHandedOver whether another node goes on, so that no series has ended
      */
     void stop(boolean isHandedOver) {
-        around.context().runOnContext(end -> {
-            isStopped = true;
-            around.vertx().cancelTimer(timer);
-        });
+        cancel();
         keep(() -> {
             SampleStore store = around.stores().of(target().tenant());
             if (isHandedOver) {
@@ -115,6 +112,14 @@ public final class Scraper {
                 scrape.ended(store, around.clock().getAsLong());
             }
             return null;
+        });
+    }
+
+    /** Begins no further scrape, and leaves the series as they are. */
+    void cancel() {
+        around.context().runOnContext(end -> {
+            isStopped = true;
+            around.vertx().cancelTimer(timer);
         });
     }
 

@@ -56,6 +56,11 @@ public final class Scrapes {
         scraper.start();
     }
 
+    /** Ends the scrapes of {@link #always}. Their series go on after a restart. */
+    public void stopOwn() {
+        own.forEach(Scraper::cancel);
+    }
+
     /** Scrapes the jobs of these texts and no others of the tenant. */
     public void follow(int tenant, Map<String, String> wanted) {
         tenants.computeIfAbsent(tenant, first -> new TenantJobs(tenant, shared)).follow(wanted, false);
