@@ -6,6 +6,7 @@ import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +15,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -29,6 +32,7 @@ final class GrowingShop implements AutoCloseable {
     private final String servers;
     private final List<String> sent = new ArrayList<>();
     private final List<String> read = new ArrayList<>();
+    private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
     private int partitions = 2;
 
     /** Leaves a transaction open, and a member in its group. */
@@ -123,11 +127,15 @@ final class GrowingShop implements AutoCloseable {
     /** The member reads each message once, and all logs have its offsets. */
     void readAll(Client http) throws Exception {
         Await.until(() -> {
-            reader.poll(Duration.ofMillis(50)).forEach(one -> read.add(one.value()));
+            reader.poll(Duration.ofMillis(50)).forEach(one -> {
+                read.add(one.value());
+                next.put(new TopicPartition(one.topic(), one.partition()), new OffsetAndMetadata(one.offset() + 1));
+            });
             return read.size() >= sent.size();
         });
         assertEquals(sorted(sent), sorted(read));
-        reader.commitSync();
+        // Without offsets, the client leaves out a partition whose new leader it still has to ask.
+        reader.commitSync(next);
         assertEquals(
                 partitions,
                 admin.listConsumerGroupOffsets("shipping")
