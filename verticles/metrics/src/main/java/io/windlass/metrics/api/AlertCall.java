@@ -56,7 +56,10 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign, 
                         detail.equals(FormatFeature.TOO_NEW.detail())
                                 ? FormatFeature.TOO_NEW
                                 : new Unavailable(Unavailable.Reason.OVERLOADED, detail));
-            default -> Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail));
+            default ->
+                refused.outage()
+                        .map(Problem::of)
+                        .orElseGet(() -> Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail)));
         };
     }
 

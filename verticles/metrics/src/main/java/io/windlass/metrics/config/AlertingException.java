@@ -3,6 +3,8 @@ package io.windlass.metrics.config;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Unavailable;
+import java.util.Optional;
 
 /** A refused request and its HTTP status. */
 public final class AlertingException extends RuntimeException {
@@ -13,10 +15,16 @@ public final class AlertingException extends RuntimeException {
     private static final int UNAVAILABLE = 503;
 
     private final int status;
+    private final transient Optional<Unavailable> outage;
 
     private AlertingException(int status, String message) {
+        this(status, message, Optional.empty());
+    }
+
+    private AlertingException(int status, String message, Optional<Unavailable> outage) {
         super(message, null, false, false);
         this.status = status;
+        this.outage = outage;
     }
 
     public static AlertingException invalid(String message) {
@@ -35,10 +43,17 @@ public final class AlertingException extends RuntimeException {
     public static AlertingException of(Answer refusal) {
         Problem problem = Problem.of(refusal);
         return new AlertingException(
-                problem.status(), refusal instanceof Rejected ? problem.kind().title() : problem.detail());
+                problem.status(),
+                refusal instanceof Rejected ? problem.kind().title() : problem.detail(),
+                refusal instanceof Unavailable why ? Optional.of(why) : Optional.empty());
     }
 
     public int status() {
         return status;
+    }
+
+    /** The failure of the log, if the request is not at fault. */
+    public Optional<Unavailable> outage() {
+        return outage;
     }
 }
