@@ -53,6 +53,8 @@ class MetricsTest {
 
     private static final String READY = "\nwindlass_ready 1.0\n";
 
+    private static final String DELAYED = "windlass_queue_delayed_messages{tenant=\"0\",topic=\"jobs\"} 1.0";
+
     /** Prometheus itself makes this one. */
     private static final String UP = "up";
 
@@ -96,7 +98,8 @@ class MetricsTest {
                         .filter(line -> line.matches(".*windlass_queue_(lag|open|dead|delayed).*"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining()),
-                text -> text.contains("delayed_messages{"));
+                // The meters are measured periodically, and the delayed message is the last write.
+                text -> text.contains(DELAYED) && text.contains("lag_messages{group=\"g\""));
     }
 
     /** Leaves one dead letter, two open messages, one unread and one delayed. */
@@ -130,7 +133,7 @@ class MetricsTest {
         Map.of("lag_messages", 3, "open_messages", 2, "dead_letters", 1)
                 .forEach((name, count) -> assertTrue(
                         scraped.contains(name + "{group=\"g\",tenant=\"0\",topic=\"jobs\"} " + count + ".0"), name));
-        assertTrue(scraped.contains("windlass_queue_delayed_messages{tenant=\"0\",topic=\"jobs\"} 1.0"));
+        assertTrue(scraped.contains(DELAYED));
     }
 
     @AfterAll
