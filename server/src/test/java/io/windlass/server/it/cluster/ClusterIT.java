@@ -8,13 +8,11 @@ import io.windlass.base.client.Await;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Cluster;
-import io.windlass.server.it.harness.Got;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,11 +83,15 @@ class ClusterIT {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "3");
             cluster.run("start");
-            // given a node that comes back when others lead its share
-            cluster.run("kill", "2");
-            cluster.run("restart", "2");
-            // then it has it again soon
-            Await.until(() -> leaders(cluster), List.of("1", "2", "3")::equals);
+            for (int node : List.of(2, 3)) {
+                // given a node that comes back when another leads its share
+                cluster.run("kill", Integer.toString(node));
+                Await.until(
+                        () -> leader(cluster, node), leader -> leader.matches("[1-3]") && !leader.equals("" + node));
+                cluster.run("restart", Integer.toString(node));
+                // then it has it again soon; a node that lost it while running would wait for minutes
+                Await.until(() -> leader(cluster, node), Integer.toString(node)::equals);
+            }
         }
     }
 
@@ -115,12 +117,9 @@ class ClusterIT {
         }
     }
 
-    /** The leader of each partition, as the first node knows it. */
-    private static List<String> leaders(Cluster cluster) {
-        Got info = cluster.client(1).get("/v1/info");
-        return IntStream.range(0, NODES.size())
-                .mapToObj(partition -> info.at("/partitions/" + partition + "/leader"))
-                .toList();
+    /** The leader of a partition, as the first node knows it. */
+    private static String leader(Cluster cluster, int partition) {
+        return cluster.client(1).get("/v1/info").at("/partitions/" + (partition - 1) + "/leader");
     }
 
     /** The terms that the nodes think partition 1 is in. */
