@@ -20,7 +20,7 @@ final class AppendedTable<R> implements Table<R> {
     private final RowType<R> type;
     private final ChangeFlags flags;
     private final Chunks chunks;
-    private final HashedIndex index;
+    private HashedIndex index;
     private final RowDigest rowDigest;
     private final Wanted wanted = new Wanted();
     private final ArrayDeque<Sealed> sealed = new ArrayDeque<>();
@@ -99,6 +99,23 @@ final class AppendedTable<R> implements Table<R> {
      */
     FrozenTable share(long from) {
         return chunks.share(type.name(), from, committedCount - from);
+    }
+
+    /** The index has the decided rows too, so it is of no use while there are any. */
+    @Override
+    public FrozenTable freezeIndexed() {
+        return committedCount < chunks.count()
+                ? freeze()
+                : freeze().with(new DerivedState(index.copy(chunks), digest, 0));
+    }
+
+    @Override
+    public void adopt(Consumer<Chunks> filler, DerivedState known) {
+        flags.committed();
+        filler.accept(chunks);
+        index = (HashedIndex) known.index().copy(chunks);
+        digest = known.digest();
+        committedCount = chunks.count();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
@@ -12,12 +13,12 @@ final class CommittedTable<R> implements Rows<R> {
     private final int words;
     private final ChangeFlags flags;
     private final Chunks chunks;
-    private final RowIndex index;
     private final long[] scratch;
     private final Wanted wanted = new Wanted();
     private final Wanted wantedHashes = new Wanted();
     private final RowDigest rowDigest;
     private Optional<RowFollower> follower = Optional.empty();
+    private RowIndex index;
     private long digest;
 
     /** The number of tombstones in a numbered table. */
@@ -83,16 +84,12 @@ final class CommittedTable<R> implements Rows<R> {
 
     @Override
     public void follow(RowFollower view) {
-        for (int row = 0; row < chunks.next(); row++) {
-            if (!isEnded(row)) {
-                view.enters(row, chunks.chunk(row), chunks.offset(row));
-            }
-        }
-        follower = Optional.of(follower.map(one -> both(one, view)).orElse(view));
+        showAll(view);
+        follower = Optional.of(follower.isEmpty() ? view : new BothFollowers(follower.get(), view));
     }
 
-    private static RowFollower both(RowFollower first, RowFollower second) {
-        return new BothFollowers(first, second);
+    private void showAll(RowFollower view) {
+        eachRow(row -> view.enters(row, chunks.chunk(row), chunks.offset(row)));
     }
 
     /** See {@link RowFollower#settled}. */
@@ -162,8 +159,13 @@ final class CommittedTable<R> implements Rows<R> {
         }
     }
 
-    private boolean isEnded(int row) {
-        return ended > 0 && NumberedIndex.isEnded(type, chunks.chunk(row)[chunks.offset(row)]);
+    /** Visits the position of each row that is no tombstone. */
+    private void eachRow(IntConsumer visitor) {
+        for (int row = 0; row < chunks.next(); row++) {
+            if (ended == 0 || !NumberedIndex.isEnded(type, wordAt(row, 0))) {
+                visitor.accept(row);
+            }
+        }
     }
 
     @Override
@@ -200,8 +202,7 @@ final class CommittedTable<R> implements Rows<R> {
     }
 
     /**
-     * Overwrites an existing row with the encoded {@code row} without reading it, to avoid a cache
-     * miss.
+     * Overwrites an existing row with the encoded {@code row} without reading it, to avoid a cache miss.
      *
      * @param sumBefore the sum of the overwritten row
      */
@@ -215,9 +216,7 @@ final class CommittedTable<R> implements Rows<R> {
 
     private void replace(int found, long[] row, int from) {
         leaves(found);
-        long[] chunk = chunks.writable(found);
-        int at = chunks.offset(found);
-        digest += rowDigest.replace(chunk, at, row, from);
+        digest += rowDigest.replace(chunks.writable(found), chunks.offset(found), row, from);
         enters(found);
     }
 
@@ -329,11 +328,7 @@ final class CommittedTable<R> implements Rows<R> {
 
     @Override
     public void forEach(Consumer<R> reader) {
-        for (int row = 0; row < chunks.next(); row++) {
-            if (!isEnded(row)) {
-                reader.accept(type.read(chunks.chunk(row), chunks.offset(row)));
-            }
-        }
+        eachRow(row -> reader.accept(type.read(chunks.chunk(row), chunks.offset(row))));
     }
 
     /** Whether a row has a word other than 0 behind its first {@code known}. */
@@ -350,8 +345,8 @@ final class CommittedTable<R> implements Rows<R> {
         return chunks.freeze(type.name());
     }
 
-    /** Reserves capacity for a total of {@code rows} rows. */
-    void reserve(int rows) {
+    @Override
+    public void reserve(int rows) {
         index.reserve(rows);
     }
 
@@ -372,14 +367,24 @@ final class CommittedTable<R> implements Rows<R> {
         }
     }
 
+    DerivedState derived() {
+        return new DerivedState(index.copy(chunks), digest, ended);
+    }
+
+    /** See {@link Table#adopt}. */
+    void adopt(Consumer<Chunks> filler, DerivedState known) {
+        flags.committed();
+        filler.accept(chunks);
+        index = known.index().copy(chunks);
+        digest = known.digest();
+        ended = known.tombstones();
+        follower.ifPresent(this::showAll);
+    }
+
     /** Removes all rows. */
     void clear() {
         flags.committed();
-        for (int row = 0; follower.isPresent() && row < chunks.next(); row++) {
-            if (!isEnded(row)) {
-                leaves(row);
-            }
-        }
+        follower.ifPresent(view -> eachRow(this::leaves));
         chunks.clear(0);
         ended = 0;
         index.clear();

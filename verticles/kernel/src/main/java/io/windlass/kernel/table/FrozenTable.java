@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class FrozenTable {
     private final int count;
     private final long[][] chunks;
     private final FrozenUse use = new FrozenUse();
+    private Optional<DerivedState> derived = Optional.empty();
 
     FrozenTable(String name, int words, int skipped, int count, long[][] chunks) {
         this.name = name;
@@ -57,10 +59,20 @@ final class FrozenTable {
         }
     }
 
-    /** Fills an empty table. An ageing one gets a copy, since it reuses its chunks. */
-    void passTo(Table<?> heir) {
-        heir.reserve(count);
-        heir.load(heir.type().isAgeing() ? this::copyTo : target -> target.adopt(chunks, count));
+    /** Adds what the live table has derived from these rows. */
+    FrozenTable with(DerivedState known) {
+        derived = Optional.of(known);
+        return this;
+    }
+
+    /** Fills an empty table. Without the derived state, that table gets a copy of the rows and indexes them. */
+    void passTo(Table<?> child) {
+        if (derived.isPresent()) {
+            child.adopt(target -> target.adopt(chunks, count), derived.get());
+        } else {
+            child.reserve(count);
+            child.load(this::copyTo);
+        }
     }
 
     private void copyTo(Chunks target) {

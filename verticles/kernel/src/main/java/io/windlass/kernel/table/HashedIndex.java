@@ -224,6 +224,19 @@ final class HashedIndex implements RowIndex {
     }
 
     @Override
+    public HashedIndex copy(Chunks sameRows) {
+        HashedIndex copy = new HashedIndex(sameRows, keyWords);
+        if (parts != NO_PARTS) {
+            copy.parts = Arrays.stream(parts)
+                    .map(part -> part == NONE ? NONE : part.clone())
+                    .toArray(long[][]::new);
+            copy.counts = counts.clone();
+            copy.slotCount = slotCount;
+        }
+        return copy;
+    }
+
+    @Override
     public void clear() {
         parts = NO_PARTS;
         counts = NO_COUNTS;

@@ -65,6 +65,16 @@ final class LayeredTable<R> implements Table<R> {
     }
 
     @Override
+    public FrozenTable freezeIndexed() {
+        return freeze().with(committed.derived());
+    }
+
+    @Override
+    public void adopt(Consumer<Chunks> filler, DerivedState known) {
+        committed.adopt(filler, known);
+    }
+
+    @Override
     public void reserve(int rows) {
         committed.reserve(rows);
     }

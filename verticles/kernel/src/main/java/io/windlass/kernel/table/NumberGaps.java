@@ -43,6 +43,15 @@ final class NumberGaps {
         end = number + 1;
     }
 
+    NumberGaps copy() {
+        NumberGaps copy = new NumberGaps();
+        copy.bits = bits.clone();
+        copy.before = before.clone();
+        copy.end = end;
+        copy.count = count;
+        return copy;
+    }
+
     long memoryBytes() {
         return (long) bits.length * (Long.BYTES + Integer.BYTES);
     }

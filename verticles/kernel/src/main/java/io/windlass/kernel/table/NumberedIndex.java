@@ -76,6 +76,13 @@ final class NumberedIndex implements RowIndex {
     public void reserve(int count) {}
 
     @Override
+    public NumberedIndex copy(Chunks sameRows) {
+        NumberedIndex copy = new NumberedIndex(sameRows);
+        copy.gaps = gaps.copy();
+        return copy;
+    }
+
+    @Override
     public void clear() {
         gaps = new NumberGaps();
     }

@@ -38,6 +38,9 @@ interface RowIndex {
     /** Reserves capacity for a total of {@code count} rows, to avoid resizing while they load. */
     void reserve(int count);
 
+    /** An index with the same keys over {@code rows}, which has the same rows in the same positions. */
+    RowIndex copy(Chunks rows);
+
     /** Removes all keys. */
     void clear();
 

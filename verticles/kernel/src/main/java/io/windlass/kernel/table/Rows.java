@@ -143,4 +143,7 @@ public interface Rows<R> {
     default long touchRow(long key) {
         return 0;
     }
+
+    /** Reserves capacity for a total of {@code rows} committed rows, before many are added. */
+    default void reserve(int rows) {}
 }

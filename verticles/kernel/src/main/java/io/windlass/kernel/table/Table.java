@@ -1,5 +1,6 @@
 package io.windlass.kernel.table;
 
+import io.windlass.base.check.Invariant;
 import java.util.function.Consumer;
 
 /**
@@ -46,11 +47,21 @@ interface Table<R> {
     /** The committed rows as they are now. */
     FrozenTable freeze();
 
+    /** The same with their {@link DerivedState}, if another table can share these rows. */
+    default FrozenTable freezeIndexed() {
+        return freeze();
+    }
+
     /** Reserves capacity for a total of {@code rows} rows. */
     void reserve(int rows);
 
     /** Takes the committed rows that {@code filler} appends. */
     void load(Consumer<Chunks> filler);
+
+    /** Fills this empty table with the rows of a {@link #freezeIndexed}. */
+    default void adopt(Consumer<Chunks> filler, DerivedState known) {
+        throw new Invariant(type().name() + " shares no rows");
+    }
 
     /** Removes all rows. */
     void clear();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 
@@ -179,8 +180,17 @@ public final class Tables {
 
     /** Freezes the current committed rows, except archived ones. */
     public Cut cut() {
+        return cut(Table::freeze);
+    }
+
+    /** The same with copies of the indexes, so that {@link #inherit} need not read the rows. */
+    public Cut indexedCut() {
+        return cut(Table::freezeIndexed);
+    }
+
+    private Cut cut(Function<Table<?>, FrozenTable> freeze) {
         Map<String, FrozenTable> frozen = new TreeMap<>();
-        tables.forEach((name, table) -> frozen.put(name, table.freeze()));
+        tables.forEach((name, table) -> frozen.put(name, freeze.apply(table)));
         return new Cut(types(), frozen, ageing.holdings(), committedBytes.freeze(), digest());
     }
 
@@ -208,7 +218,7 @@ public final class Tables {
         target.load(chunks -> chunks.load(words == type.words() ? rows : widened(rows, words, type.words())));
     }
 
-    /** Fills these empty tables with a cut of tables of the same types. They share its rows until they change them. */
+    /** Fills these empty tables with a cut of the same types. They share the rows of an {@link #indexedCut}. */
     public void inherit(Cut cut) {
         tables.forEach((name, table) -> cut.table(name).passTo(table));
         List<CutPart> parts = new ArrayList<>();

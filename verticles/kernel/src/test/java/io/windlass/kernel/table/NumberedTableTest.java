@@ -38,7 +38,7 @@ class NumberedTableTest {
             assertEquals(tables.digest(), loaded.digest());
             assertArrayEquals(frozen, SavedTables.save(cut));
             Tables heir = new Tables(TYPES);
-            cut = tables.cut();
+            cut = tables.indexedCut();
             frozen = SavedTables.save(cut);
             heir.inherit(cut);
             assertEquals(tables.digest(), heir.digest());

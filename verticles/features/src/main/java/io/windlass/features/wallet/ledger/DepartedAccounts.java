@@ -5,6 +5,7 @@ import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowCursor;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -31,6 +32,7 @@ final class DepartedAccounts {
     private final Rows<AccountRow> accounts;
     private final Rows<AccountDetail> details;
     private final Rows<NamedRow> names;
+    private final RowCursor detail = new RowCursor(AccountDetail.ROWS);
     private BitSet noted = new BitSet();
 
     DepartedAccounts(TableSource source) {
@@ -45,11 +47,22 @@ final class DepartedAccounts {
         return rows.count() > 0 && !accounts.contains(Key.of(handle));
     }
 
+    /** Makes room for half of the accounts. */
+    void reserve() {
+        rows.reserve((int) (rows.count() + accounts.count() / 2));
+    }
+
     /** Notes an account, whose rows the next {@link #dropRows} removes. */
-    void add(long handle) {
-        long metadata = details.word(handle, AccountDetail.METADATA_REFERENCE);
-        long openedAt = details.word(handle, AccountDetail.OPENED_AT);
-        rows.add(new long[] {handle, packed(handle), idReference(handle), openedAt, metadata});
+    void add(AccountView account) {
+        long handle = account.handle();
+        details.seek(handle, detail);
+        rows.add(new long[] {
+            handle,
+            account.row().word(AccountRow.PACKED),
+            detail.word(AccountDetail.ID_REFERENCE),
+            detail.word(AccountDetail.OPENED_AT),
+            detail.word(AccountDetail.METADATA_REFERENCE)
+        });
         noted.set((int) handle);
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Moment;
@@ -8,6 +9,8 @@ import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.BitSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -87,15 +90,20 @@ public final class Heritage {
         int parent = Lineage.parent(fork.partition());
         int sibling = fork.partition() + (fork.isHeir() ? 1 : -1);
         AccountView account = AccountView.unset();
+        BitSet leaving = new BitSet();
+        IntStream.range(0, Slots.COUNT)
+                .filter(slot -> keeper(fork, parent, slot) == sibling)
+                .forEach(leaving::set);
+        departed.reserve();
         for (long number = 1; number <= state.accountCount(); number++) {
             long handle = state.handleAt(number);
-            if (keeper(fork, parent, slot(handle)) == sibling && state.view(handle, account)) {
+            if (leaving.get(slot(handle)) && state.view(handle, account)) {
                 state.crossings().handOver(sibling, account);
                 if (state.stripes().has(account.name())) {
                     accounts.change(handle, AccountRow.emptying(fork.sequence() + 1));
                     details.change(handle, AccountDetail.linking(Skips.WORDS, 0));
                 } else {
-                    departed.add(handle);
+                    departed.add(account);
                 }
             }
         }

@@ -97,7 +97,11 @@ public final class Upkeep {
 
     /** The committed rows, unless the partition has failed or has recovered no event. */
     public Optional<Snapshots.Subject> lastRows() {
-        return sequence == 0 || hasFailed ? Optional.empty() : Optional.of(present.subject());
+        if (sequence == 0 || hasFailed) {
+            return Optional.empty();
+        }
+        Snapshots.Subject last = present.subject();
+        return Optional.of(new Snapshots.Subject(tables.indexedCut(), last.moment(), last.place(), last.segments()));
     }
 
     /** The rows may be half changed from now on. */
