@@ -5,7 +5,9 @@ import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.log.JournalReplay;
+import io.windlass.kernel.log.LogEnd;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.raft.replica.ReplicaFiles;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.PartitionFiles;
@@ -13,7 +15,11 @@ import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.ReplicaThreads;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,16 +31,26 @@ record ForkedFiles(FileDisk disk, GroupCounts counts) {
     /** The name of a segment has a further suffix until the file has its full size. */
     private static final Pattern SEGMENT = Pattern.compile("([0-9]{20})[.]log(.*)");
 
-    /** Returns the children that have a replica here. */
-    List<Integer> fork(PartitionGroup parents, PartitionGroup children) throws IOException {
+    /**
+     * Returns the children that have a replica here.
+     *
+     * @param lastCommitted by child, the place of its parent's last committed frame
+     */
+    List<Integer> fork(
+            PartitionGroup parents, PartitionGroup children, IntFunction<Optional<FrameLocation>> lastCommitted)
+            throws IOException {
         synchronized (counts) {
             replayJournals(parents);
             List<Integer> held = new ArrayList<>();
+            Map<Integer, Long> openSegments = new HashMap<>();
             for (int child : children.numbers()) {
                 files(child).delete();
                 int parent = Lineage.in(parents.generation(), child);
                 if (files(parent).exist()) {
-                    share(parent, child);
+                    if (!openSegments.containsKey(parent)) {
+                        openSegments.put(parent, openSegment(parent, lastCommitted.apply(child)));
+                    }
+                    share(parent, child, openSegments.get(parent));
                     held.add(child);
                 }
             }
@@ -71,14 +87,16 @@ record ForkedFiles(FileDisk disk, GroupCounts counts) {
         }
     }
 
+    /** A roll leaves little to copy. */
+    private long openSegment(int parent, Optional<FrameLocation> last) throws IOException {
+        LogSettings log = PartitionFiles.log(parent);
+        return last.isPresent() ? LogEnd.roll(disk, log, last.get()) : LogEnd.openSegment(disk, log);
+    }
+
     /** The last child takes the parent's own copy of the files that change in place. */
-    private void share(int parent, int child) throws IOException {
+    private void share(int parent, int child, long open) throws IOException {
         LogSettings from = PartitionFiles.log(parent);
         LogSettings to = PartitionFiles.log(child);
-        long committed = CommitHint.look(disk, from.directory());
-        long open = from.plainSegments(disk).stream()
-                .filter(first -> first <= committed)
-                .reduce(0L, Math::max);
         boolean isLast = Lineage.in(Lineage.generation(parent), child + 1) != parent;
         Directories.share(
                 disk.root().resolve(from.directory()),

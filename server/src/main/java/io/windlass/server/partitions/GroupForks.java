@@ -205,7 +205,7 @@ final class GroupForks {
         }
         changes.put(
                 parents.kind(),
-                context.executeBlocking(() -> files.fork(parents, children), false)
+                context.executeBlocking(() -> files.fork(parents, children, inheritances::lastCommitted), false)
                         .onFailure(problem -> {
                             LOG.error(
                                     "the files of {} could not be split, retrying: {}",

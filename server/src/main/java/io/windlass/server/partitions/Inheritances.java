@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.windlass.edge.node.hosting.ParentRows;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.server.replica.NodePartition;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,12 @@ final class Inheritances {
         int number = parent.verticle().settings().number();
         return parent.retire(
                 rows -> Lineage.descendants(number, generation).forEach(child -> byChild.put(child, rows)));
+    }
+
+    /** The place of the last frame in the rows that a child inherits. */
+    Optional<FrameLocation> lastCommitted(int child) {
+        return Optional.ofNullable(byChild.get(child))
+                .map(parent -> parent.rows().place());
     }
 
     /** Passes the rows on to a child whose first replica starts. */

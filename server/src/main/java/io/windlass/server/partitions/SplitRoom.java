@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** The memory and disk that a node needs for a split. Each child counts with all tables of its parent first. */
 record SplitRoom(NodeConfig config, DiskBudget disk) {
-    /** A child copies the open segment, and begins another. */
+    /** A child may copy the open segment, and begins another. */
     private static final int SEGMENTS_NEEDED = 2;
 
     /** A child of money has half of its parent's memory and most of its tables; beyond this it may stop transfers. */

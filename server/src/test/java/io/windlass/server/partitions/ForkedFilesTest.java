@@ -9,15 +9,20 @@ import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.config.PartitionGroup;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ForkedFilesTest {
     private static final PartitionGroup PARENTS = new PartitionGroup(GroupKind.MONEY, 1);
+
+    private static final int SEGMENT_BYTES = 4_096;
+    private static final byte[] NOT_BLANK = "x".repeat(SEGMENT_BYTES).getBytes(StandardCharsets.US_ASCII);
 
     @TempDir
     private Path root;
@@ -26,12 +31,14 @@ class ForkedFilesTest {
     void childrenShareWhatIsSealedAndHaveTheirOwnOpenSegments() throws IOException {
         try (FileDisk disk = FileDisk.open(root)) {
             for (long segment : List.of(1L, 5L, 9L)) {
-                disk.replace(PartitionFiles.log(1).path(segment), new byte[] {1});
+                disk.replace(PartitionFiles.log(1).path(segment), NOT_BLANK);
             }
+            // A truncation has left this one, and the log goes on in the one before.
+            disk.replace(PartitionFiles.log(1).path(6), new byte[SEGMENT_BYTES]);
             disk.replace(CommitHint.path("partitions/1"), CommitHint.file(7));
             disk.replace("partitions/4002/left-by-a-crash", new byte[] {1});
             ForkedFiles files = new ForkedFiles(disk, new GroupCounts(disk));
-            assertEquals(List.of(4_001, 4_002), files.fork(PARENTS, PARENTS.in(1)));
+            assertEquals(List.of(4_001, 4_002), files.fork(PARENTS, PARENTS.in(1), child -> Optional.empty()));
             assertEquals(disk.list("partitions/1"), disk.list("partitions/4002"));
             List<String> shared = new ArrayList<>();
             for (String name : disk.list("partitions/1")) {

@@ -11,6 +11,8 @@ import io.windlass.kernel.format.SplitState.Report;
 import io.windlass.kernel.format.SplitState.Stage;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.JournalReplay;
+import io.windlass.kernel.log.LogEnd;
+import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
@@ -208,7 +210,7 @@ final class Splitter {
                                             .forEach(child -> rows.put(child, last)));
                         }
                         node.end(false);
-                        share(node.disk(), node.ledgers(), children);
+                        share(node, children, rows);
                         node.host(children);
                         node.inherit(rows);
                         cluster.boot(node);
@@ -217,12 +219,18 @@ final class Splitter {
                 }));
     }
 
-    private static void share(SimulatedDisk disk, List<Ledger> parents, List<Ledger> children) {
+    private static void share(NodeUnderTest node, List<Ledger> children, Map<Integer, Snapshots.Subject> rows) {
+        SimulatedDisk disk = node.disk();
+        List<Ledger> parents = node.ledgers();
         disk.restart();
         try {
             JournalReplay.run(disk);
             for (Ledger child : children) {
-                String from = "partitions/" + Lineage.in(generation(parents), child.partition()) + "/";
+                LogSettings log = node.log(Lineage.in(generation(parents), child.partition()));
+                if (rows.containsKey(child.partition())) {
+                    LogEnd.roll(disk, log, rows.get(child.partition()).place());
+                }
+                String from = log.directory() + "/";
                 for (String path : disk.paths()) {
                     if (path.contains(from)) {
                         disk.replace(

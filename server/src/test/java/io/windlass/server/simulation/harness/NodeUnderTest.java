@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.log.RaftJournal;
 import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.partition.Alignment;
@@ -97,6 +98,10 @@ public final class NodeUnderTest implements Service, Caller.Site {
     /** The models of its partitions, which may have split on other nodes. */
     public List<Ledger> ledgers() {
         return ledgers;
+    }
+
+    public LogSettings log(int partition) {
+        return drawn.raft(partition).log();
     }
 
     /** Sets what happens when a process without a placement has started its partitions. */

@@ -121,6 +121,9 @@ final class LogEvidence {
     private void learnFromLaterFrames(DiskReader file, long offset) throws IOException {
         long window = (long) settings.unsyncedBytesMax() + settings.frameBytesMax();
         int length = (int) Math.min(file.bytes() - offset, window);
+        if (Zeros.isZero(file, offset, offset + length)) {
+            return;
+        }
         ByteBuffer rest = ByteBuffer.allocateDirect(length).order(ByteOrder.LITTLE_ENDIAN);
         file.read(offset, rest);
         rest.flip();

@@ -1,12 +1,14 @@
 package io.windlass.kernel.log;
 
 import io.windlass.kernel.ports.DiskFile;
+import io.windlass.kernel.ports.DiskReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Clears what an interrupted or withdrawn write left in a segment. */
 final class Zeros {
     private static final int BLOCK = 1 << 16;
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(BLOCK);
 
     private Zeros() {}
 
@@ -28,6 +30,18 @@ final class Zeros {
         return wrote;
     }
 
+    /** Whether a range of a file has only zeros. */
+    static boolean isZero(DiskReader file, long from, long until) throws IOException {
+        ByteBuffer block = ByteBuffer.allocateDirect(BLOCK);
+        for (long at = from; at < until; at += BLOCK) {
+            file.read(at, block.clear().limit((int) Math.min(BLOCK, until - at)));
+            if (!isZero(block.flip())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /**
      * Zeroes {@code [from, end)} backwards in synced steps, so that after a crash any leftover data
      * lies within one step of the intact prefix.
@@ -41,14 +55,9 @@ final class Zeros {
     }
 
     static boolean isZero(ByteBuffer block) {
-        int at = 0;
-        for (; at + Long.BYTES <= block.limit(); at += Long.BYTES) {
-            if (block.getLong(at) != 0) {
-                return false;
-            }
-        }
-        for (; at < block.limit(); at++) {
-            if (block.get(at) != 0) {
+        for (int at = 0; at < block.limit(); at += BLOCK) {
+            int length = Math.min(BLOCK, block.limit() - at);
+            if (block.slice(at, length).mismatch(ZEROS.slice(0, length)) >= 0) {
                 return false;
             }
         }
