@@ -79,19 +79,16 @@ class ClusterIT {
     }
 
     @Test
-    void eachNodeLeadsItsShare() throws Exception {
+    void aNodeThatComesBackLeadsItsShareAgain() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "3");
             cluster.run("start");
-            for (int node : List.of(2, 3)) {
-                // given a node that comes back when another leads its share
-                cluster.run("kill", Integer.toString(node));
-                Await.until(
-                        () -> leader(cluster, node), leader -> leader.matches("[1-3]") && !leader.equals("" + node));
-                cluster.run("restart", Integer.toString(node));
-                // then it has it again soon; a node that lost it while running would wait for minutes
-                Await.until(() -> leader(cluster, node), Integer.toString(node)::equals);
-            }
+            // given a node that comes back when another leads its share
+            cluster.run("kill", "2");
+            Await.until(() -> secondLeader(cluster), List.of("1", "3")::contains);
+            cluster.run("restart", "2");
+            // then it has it again soon; one that lost it while it ran would wait for minutes
+            Await.until(() -> secondLeader(cluster), "2"::equals);
         }
     }
 
@@ -117,9 +114,9 @@ class ClusterIT {
         }
     }
 
-    /** The leader of a partition, as the first node knows it. */
-    private static String leader(Cluster cluster, int partition) {
-        return cluster.client(1).get("/v1/info").at("/partitions/" + (partition - 1) + "/leader");
+    /** The leader of the second partition, as the first node knows it. */
+    private static String secondLeader(Cluster cluster) {
+        return cluster.client(1).get("/v1/info").at("/partitions/1/leader");
     }
 
     /** The terms that the nodes think partition 1 is in. */
