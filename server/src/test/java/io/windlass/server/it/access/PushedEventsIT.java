@@ -169,6 +169,11 @@ class PushedEventsIT {
                     .expect(200);
             assertTrue(post(http, "/v1/transfers", leg("ann", to, "99999")).status() >= 400);
         }
+        String open = "/v1/holds/t" + ids;
+        assertTrue(post(http, "/v1/holds", "'from_account':'ann','amount':'5','currency':'USD'")
+                        .status()
+                < 300);
+        post(http, open + "/capture", "'from_account':'ann','to_account':'dee'").expect(200);
         for (String to : ACCOUNTS.subList(1, ACCOUNTS.size())) {
             NOTES.forEach(note ->
                     post(http, "/v1/transfers", leg("ann", to, "0.05") + note).expect(200));

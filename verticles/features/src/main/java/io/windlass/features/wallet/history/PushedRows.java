@@ -59,17 +59,19 @@ final class PushedRows implements PushedEvent<Wallets> {
                 .map(step -> state.idOf(step.handle()))
                 .toList();
         Set<String> concerned = new LinkedHashSet<>(changed);
-        if (audience.wantsBusinessEvents() && BUSINESS_SOURCES.contains(event.type())) {
+        boolean isBusiness = audience.wantsBusinessEvents() && BUSINESS_SOURCES.contains(event.type());
+        if (isBusiness) {
             List<BusinessEvent> all = BusinessEvents.of(event, moment(), state);
             keep(EventFilter.EVERYTHING, all);
             all.forEach(one -> concerned.addAll(one.subjects()));
-            concerned.stream()
-                    .filter(audience::follows)
-                    .forEach(id -> keep(id, BusinessEvents.of(event, id, moment(), state)));
         }
+        // A hold without a receiver has an empty one, which is also the subject of everything.
         subjects = concerned.stream()
                 .filter(id -> !id.isEmpty() && audience.follows(id))
                 .toList();
+        if (isBusiness) {
+            subjects.forEach(id -> keep(id, BusinessEvents.of(event, id, moment(), state)));
+        }
         if (!subjects.isEmpty() || audience.follows(EventFilter.EVERYTHING)) {
             own = EventData.of(event, moment(), state).map(told -> row(logged.name(), told.tenant(), told.data()));
         }
