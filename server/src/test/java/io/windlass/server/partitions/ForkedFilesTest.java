@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.log.CommitHint;
+import io.windlass.kernel.log.LogEnd;
+import io.windlass.kernel.log.LogFrameHeader;
+import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.log.SegmentedLog;
+import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
@@ -17,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ForkedFilesTest {
     private static final PartitionGroup PARENTS = new PartitionGroup(GroupKind.MONEY, 1);
@@ -51,6 +58,31 @@ class ForkedFilesTest {
             files.deleteAncestors(PARENTS.in(1));
             assertEquals(List.of(), disk.list("partitions/1"));
             assertEquals(List.of(4_001, 4_002), GroupCounts.partitions(disk));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "64, false"})
+    void childrenShareTheLastSegmentOnceItIsPreallocated(long mebibytes, boolean isShared) throws IOException {
+        LogSettings log = PartitionFiles.log(1);
+        try (FileDisk disk = FileDisk.open(root, /* fillBytesPerSecond= */ 1)) {
+            disk.createWithoutSpares(log.path(1), mebibytes << 20).close();
+            FrameLocation last;
+            try (SegmentedLog appender = new SegmentedLog(disk, log, new LogEnd(0, 0, 0, 0))) {
+                int length = LogFrameHeader.lengthFor(8);
+                last = appender.append(
+                        new LogFrameHeader(length, LogFrameHeader.Kind.EVENTS, 1, 1, 1, 1, 1, 1, 0), new byte[8]);
+                appender.flush();
+            }
+            new ForkedFiles(disk, new GroupCounts(disk)).fork(PARENTS, PARENTS.in(1), child -> Optional.of(last));
+            for (int child : List.of(4_001, 4_002)) {
+                assertEquals(
+                        isShared ? List.of(1L, 2L) : List.of(1L),
+                        PartitionFiles.log(child).segments(disk));
+                assertEquals(1, LogEnd.lastIndex(disk, PartitionFiles.log(child)));
+            }
+            Path first = root.resolve(PartitionFiles.log(4_001).path(1));
+            assertEquals(isShared, Files.exists(first) && Files.isSameFile(first, root.resolve(log.path(1))));
         }
     }
 }

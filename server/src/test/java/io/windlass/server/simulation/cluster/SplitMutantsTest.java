@@ -45,7 +45,7 @@ class SplitMutantsTest {
                     ""),
             new Planted(
                     "both children keep an account",
-                    new SourceMutant(HERITAGE, "departed.add(handle);", ""),
+                    new SourceMutant(HERITAGE, "departed.add(account);", ""),
                     "other accounts"),
             new Planted(
                     "both children keep the money of a stripe",

@@ -1,6 +1,7 @@
 package io.windlass.kernel.log;
 
 import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.ports.DiskFile;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.ports.ReadableDisk;
 import java.io.IOException;
@@ -48,7 +49,7 @@ public record LogEnd(long segment, long offset, long index, long commitIndex) {
             // The next start reports it.
             return openSegment(disk, log);
         }
-        if (end.commitIndex < end.index) {
+        if (end.commitIndex < end.index || !isPreallocated(disk, log.path(end.segment))) {
             return openSegment(disk, log);
         }
         long next = end.index + 1;
@@ -56,6 +57,13 @@ public record LogEnd(long segment, long offset, long index, long commitIndex) {
             disk.createWithoutSpares(log.path(next), log.segmentBytesAfter(0)).close();
         }
         return next;
+    }
+
+    /** A file is sealed only once it has its final size and name. */
+    private static boolean isPreallocated(Disk disk, String path) throws IOException {
+        try (DiskFile file = disk.open(path)) {
+            return file.preparedBytes() == file.bytes();
+        }
     }
 
     private static LogEnd after(Disk disk, LogSettings log, FrameLocation committed) throws IOException {
