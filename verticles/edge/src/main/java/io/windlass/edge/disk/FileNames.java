@@ -4,6 +4,7 @@ import io.windlass.kernel.ports.DiskPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,8 @@ final class FileNames {
                         files.add(entry);
                     }
                 }
+            } catch (NoSuchFileException deletedMeanwhile) {
+                return List.of();
             }
         }
         return files;
