@@ -1,7 +1,7 @@
 package io.windlass.kernel.table;
 
 /**
- * What a table has derived from its rows. A child of a split copies it instead of reading each row.
+ * The index and digest of a table. A child of a split copies them instead of reading each row.
  *
  * @param index a copy that no table changes
  * @param tombstones the number of ended rows in a numbered table

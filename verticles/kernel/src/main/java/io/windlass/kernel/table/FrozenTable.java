@@ -59,7 +59,7 @@ final class FrozenTable {
         }
     }
 
-    /** Adds what the live table has derived from these rows. */
+    /** Adds the index and digest of these rows. */
     FrozenTable with(DerivedState known) {
         derived = Optional.of(known);
         return this;
