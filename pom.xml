@@ -19,9 +19,16 @@
 
   <modules>
     <module>verticles/kernel</module>
-    <module>verticles/features</module>
     <module>verticles/client</module>
     <module>verticles/edge</module>
+    <module>verticles/platform</module>
+    <module>verticles/wallet</module>
+    <module>verticles/payment</module>
+    <module>verticles/hotel</module>
+    <module>verticles/leaderboard</module>
+    <module>verticles/friends</module>
+    <module>verticles/places</module>
+    <module>verticles/queue</module>
     <module>verticles/metrics</module>
     <module>server</module>
     <module>perf</module>
@@ -169,15 +176,71 @@
       </dependency>
       <dependency>
         <groupId>io.windlass</groupId>
-        <artifactId>windlass-features</artifactId>
+        <artifactId>windlass-wallet</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.windlass</groupId>
-        <artifactId>windlass-features</artifactId>
+        <artifactId>windlass-wallet</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-payment</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-payment</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-hotel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-hotel</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-leaderboard</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-leaderboard</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-friends</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-places</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-queue</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.windlass</groupId>
+        <artifactId>windlass-platform</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.windlass</groupId>
@@ -513,6 +576,15 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <executions>
+            <!-- The fixtures of a module, for the tests of the modules above it. -->
+            <execution>
+              <id>test-jar</id>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

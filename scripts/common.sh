@@ -105,7 +105,7 @@ commit() {
 # is_built: whether the last build is newer than all sources.
 is_built() {
     local built=$root/server/$target/built
-    local inputs=("$root"/pom.xml "$root"/{verticles/*,server,perf}/{pom.xml,src})
+    local inputs=("$root"/pom.xml "$root"/{verticles/*,server,perf}/{pom.xml,src} "$root"/server/{console,manual})
     [[ -e $built && -z $(find "${inputs[@]}" -newer "$built" -print -quit) ]]
 }
 

@@ -22,7 +22,35 @@
   <dependencies>
     <dependency>
       <groupId>io.windlass</groupId>
-      <artifactId>windlass-features</artifactId>
+      <artifactId>windlass-wallet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-payment</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-hotel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-leaderboard</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-friends</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-places</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-queue</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>io.windlass</groupId>
@@ -85,7 +113,25 @@
     </dependency>
     <dependency>
       <groupId>io.windlass</groupId>
-      <artifactId>windlass-features</artifactId>
+      <artifactId>windlass-wallet</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-payment</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-hotel</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-leaderboard</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -129,6 +175,14 @@
         </includes>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <directory>console</directory>
+        <targetPath>console</targetPath>
+      </resource>
+      <resource>
+        <directory>manual</directory>
+        <targetPath>manual</targetPath>
+      </resource>
       <!-- The table of current figures is a page of the manual. -->
       <resource>
         <directory>../perf/results</directory>
@@ -139,18 +193,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The commands of the manual, for the tests of perf. -->
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>

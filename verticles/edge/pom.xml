@@ -122,7 +122,7 @@
       </testResource>
       <!-- Tests compare the layouts in the code with the page of the manual. -->
       <testResource>
-        <directory>../../server/src/main/resources/manual</directory>
+        <directory>../../server/manual</directory>
         <includes>
           <include>binary-protocol.md</include>
         </includes>

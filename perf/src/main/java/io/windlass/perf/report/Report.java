@@ -35,7 +35,7 @@ public final class Report {
             virtual machine changes within minutes. CPU steal is the share of processor time that
             its host has withheld; it makes the rows of that part less certain.
 
-            [Performance](../../server/src/main/resources/manual/performance.md) explains what the
+            [Performance](../../server/manual/performance.md) explains what the
             figures depend on. [Runs](#runs) has the date, machine and peers of each part.
             """;
     private static final List<String> RUN =

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Collects commands from the project's pages that take too long to run in a test. */
 public final class PageCommands {
-    private static final List<String> PLACES = List.of("README.md", "perf", "server/src/main/resources/manual");
+    private static final List<String> PLACES = List.of("README.md", "perf", "server/manual");
 
     private PageCommands() {}
 

@@ -21,7 +21,7 @@ public class SourceMutantsTest {
     private static final String COMMITTED = KERNEL + "table/CommittedTable.java";
     private static final String DECIDED = KERNEL + "table/DecidedTable.java";
     private static final String TEXTS = KERNEL + "table/DecidedBytes.java";
-    private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
+    private static final String WALLET = "verticles/wallet/src/main/java/io/windlass/features/wallet/";
     private static final String TRANSFERS = WALLET + "packed/PackedTransfers.java";
 
     private static final List<Planted> PLANTED = List.of(

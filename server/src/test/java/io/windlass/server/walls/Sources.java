@@ -5,19 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the sources of all modules, those of tests included. */
 final class Sources {
 
-    static final List<String> MODULES = List.of(
-            "verticles/kernel",
-            "verticles/features",
-            "verticles/client",
-            "verticles/edge",
-            "verticles/metrics",
-            "server",
-            "perf");
+    /** The directories of the modules, as the root pom lists them. */
+    static final List<String> MODULES = Pattern.compile("<module>(.*)</module>")
+            .matcher(read(root().resolve("pom.xml")))
+            .results()
+            .map(module -> module.group(1))
+            .toList();
 
     private Sources() {}
 

@@ -346,7 +346,7 @@ class AccessIT {
         node.key(2, "operate").put("/v1/scrapes/a", job).expect(403);
         assertTrue(
                 node.owner().put("/v1/scrapes/a", job).expect(403).at("/detail").contains("outbound.directories"));
-        String manual = Files.readString(Project.root().resolve("server/src/main/resources/manual/events.md"));
+        String manual = Files.readString(Project.root().resolve("server/manual/events.md"));
         List<String> events = Pattern.compile("`([a-z_]+\\.[a-z_.]+)`")
                 .matcher(manual.lines().filter(line -> line.startsWith("| `")).collect(Collectors.joining()))
                 .results()

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The README and the pages of the manual, as files of the project. */
 public final class ManualPages {
     private static final Path README = Project.root().resolve("README.md");
-    private static final Path MANUAL = Project.root().resolve("server/src/main/resources/manual");
+    private static final Path MANUAL = Project.root().resolve("server/manual");
 
     private ManualPages() {}
 

@@ -238,7 +238,7 @@ class KafkaProgramsIT {
     }
 
     private Process mirror(String from, String to) throws IOException {
-        Path page = Project.root().resolve("server/src/main/resources/manual/move-from-kafka.md");
+        Path page = Project.root().resolve("server/manual/move-from-kafka.md");
         String settings = Files.readString(page)
                 .split("```properties\n", 2)[1]
                 .split("```", 2)[0]

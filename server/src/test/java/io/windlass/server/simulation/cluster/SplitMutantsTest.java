@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SplitMutantsTest {
     private static final int SEEDS_MAX = 300;
     private static final String KERNEL = "verticles/kernel/src/main/java/io/windlass/kernel/";
-    private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
+    private static final String WALLET = "verticles/wallet/src/main/java/io/windlass/features/wallet/";
     private static final String HERITAGE = WALLET + "ledger/Heritage.java";
     private static final String HOLDS = WALLET + "holds/Holds.java";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The simulations of hotels and payments, and planted bugs that each of them must find. */
 class BookingMutantsTest {
     private static final int SEEDS_MAX = 1_000;
-    private static final String FEATURES = "verticles/features/src/main/java/io/windlass/features/";
+    private static final String FEATURES = "/src/main/java/io/windlass/features/";
 
     @TempDir
     private Path directory;
@@ -283,7 +283,8 @@ class BookingMutantsTest {
     }
 
     private static Bug bug(String name, String type, String before, String after, String failure) {
-        return new Bug(name, new SourceMutant(FEATURES + type + ".java", before, after), failure);
+        String module = "verticles/" + type.substring(0, type.indexOf('/'));
+        return new Bug(name, new SourceMutant(module + FEATURES + type + ".java", before, after), failure);
     }
 
     private Stream<DynamicTest> find(Class<? extends LongFunction<Optional<String>>> simulation, Bug... bugs) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Producers of messages under accidents, and bugs planted into the queue. */
 class QueueMutantsTest {
     private static final int SEEDS_MAX = 60;
-    private static final String QUEUE = "verticles/features/src/main/java/io/windlass/features/queue/";
+    private static final String QUEUE = "verticles/queue/src/main/java/io/windlass/features/queue/";
 
     private static final List<Planted> PLANTED = List.of(
             new Planted(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Bugs planted into groups, reversals, and holds whose receiver is in another partition. */
 class DealMutantsTest {
     private static final int SEEDS_MAX = 60;
-    private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
+    private static final String WALLET = "verticles/wallet/src/main/java/io/windlass/features/wallet/";
 
     private static final List<Planted> PLANTED = List.of(
             new Planted(

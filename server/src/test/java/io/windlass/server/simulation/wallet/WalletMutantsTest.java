@@ -18,7 +18,7 @@ class WalletMutantsTest {
     private static final int SEEDS_MAX = 300;
     private static final String CHANNEL = "verticles/kernel/src/main/java/io/windlass/kernel/channel/";
 
-    private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
+    private static final String WALLET = "verticles/wallet/src/main/java/io/windlass/features/wallet/";
 
     private static final List<Planted> PLANTED = List.of(
             new Planted(

@@ -1,0 +1,55 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.windlass</groupId>
+    <artifactId>windlass</artifactId>
+    <version>0.4.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>windlass-hotel</artifactId>
+  <name>Windlass hotel</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-kernel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-wallet</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-payment</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-kernel</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-wallet</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-payment</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <!-- Tests subscribe to the webhooks of reservations. -->
+    <dependency>
+      <groupId>io.windlass</groupId>
+      <artifactId>windlass-platform</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>
