@@ -27,19 +27,6 @@ class StyleIsGuardedTest {
     }
 
     @Test
-    void manyImportsAreFound() {
-        assertBroken("at most 20 imports in production code", MAIN, "import java.util.List;\n".repeat(21));
-    }
-
-    @Test
-    void importsFromTheSameSystemDoNotCount() {
-        String imports = "import io.windlass.features.wallet.ledger.Transfer;\n".repeat(21);
-
-        assertEquals(List.of(), broken(feature("wallet/saga/Sagas", imports)));
-        assertEquals(List.of("at most 20 imports in production code"), broken(feature("hotel/Hotels", imports)));
-    }
-
-    @Test
     void aFullPackageIsFound() {
         Source[] files = IntStream.range(0, 61)
                 .mapToObj(i -> feature("hotel/Type" + i, ""))

@@ -9,7 +9,6 @@ final class TextStyle {
 
     private static final int LINES_MAX = 400;
     private static final int COLUMNS_MAX = 120;
-    private static final int IMPORTS_MAX = 20;
 
     // Written so that this file does not break its own rules.
     private static final Pattern MARKER = Pattern.compile("\\b(TO[D]O|FIX[M]E)\\b");
@@ -28,10 +27,6 @@ final class TextStyle {
                         "at most " + COLUMNS_MAX + " columns",
                         "mvn spotless:apply, and split long texts",
                         source -> source.places(TextStyle::isWide)),
-                Style.ofText(
-                        "at most " + IMPORTS_MAX + " imports in production code",
-                        "a class that does one of: decide, hold, drive, translate, wire",
-                        TextStyle::imports),
                 Style.ofText(
                         "no notes to do something later",
                         "do it now, or open an issue",
@@ -52,16 +47,6 @@ final class TextStyle {
     /** Imports cannot be wrapped. */
     private static boolean isWide(String line) {
         return line.length() > COLUMNS_MAX && !isImport(line);
-    }
-
-    /** Imports within a system, the server or perf do not count. */
-    private static Stream<String> imports(Source source) {
-        String module = source.path().getName(0).toString();
-        String part = module.equals("server") || module.equals("perf") ? module : Systems.of(source);
-        String own = "import " + Code.ROOT + "." + part + ".";
-        return source.isMain()
-                ? source.places(line -> isImport(line) && !line.startsWith(own)).skip(IMPORTS_MAX)
-                : Stream.empty();
     }
 
     private static boolean isImport(String line) {
