@@ -82,7 +82,7 @@ options_file() {
     fi
 }
 
-# prepare: sets home to the JDK that runs the program, and builds the program if needed.
+# prepare: sets home to the JDK that runs the program, and builds the server if needed.
 prepare() {
     home=$(jdk_between 17 99)
     if [[ -z $home ]]; then
@@ -93,8 +93,15 @@ prepare() {
         say "JAVA_HOME=$JAVA_HOME is no JDK of 17 or newer: using $home"
     fi
     need flock util-linux
-    [[ -n ${BUILT_TARGET:-} ]] || is_built || build "$home"
+    [[ -n ${BUILT_TARGET:-} ]] || is_built server || build server
     hold_build "$target"
+}
+
+# prepare_tools: as prepare, and builds the benchmarks, and the simulators that live among the tests.
+prepare_tools() {
+    prepare
+    [[ -n ${BUILT_TARGET:-} ]] || is_built perf || build perf
+    hold_build "$target" perf
 }
 
 # commit: of the sources, with -dirty if they differ from it; nothing outside a clone.
@@ -102,26 +109,27 @@ commit() {
     [[ ! -e $root/.git ]] || git -C "$root" describe --always --dirty --abbrev=8 --exclude='*' 2> /dev/null || true
 }
 
-# is_built: whether the last build is newer than all sources.
+# is_built server|perf: whether the last build up to that module is newer than its sources.
 is_built() {
-    local built=$root/server/$target/built
-    local inputs=("$root"/pom.xml "$root"/{verticles/*,server,perf}/{pom.xml,src} "$root"/server/{console,manual})
+    local built=$root/$1/$target/built
+    local inputs=("$root"/pom.xml "$root"/{verticles/*,server}/{pom.xml,src/main} "$root"/server/{console,manual})
+    [[ $1 == server ]] || inputs+=("$root"/{verticles/*,server}/src/test "$root"/perf/{pom.xml,src})
     [[ -e $built && -z $(find "${inputs[@]}" -newer "$built" -print -quit) ]]
 }
 
-# build HOME: builds all modules without running tests and checks. Files of a running program are not
-# changed: then, and where this user may not write, the last build is used. A subshell, so that no
-# program inherits the locks.
+# build server|perf: builds the server alone, or all modules with their tests, which it does not run. Files
+# of a running program are not changed: then, and where this user may not write, the last build is used.
+# A subshell, so that no program inherits the locks.
 build() (
-    out=$root/server/$target
+    out=$root/$1/$target
     if ! mkdir -p "$out" 2> /dev/null || [[ ! -w $out ]]; then
-        [[ -e $out/built ]] || die "$(id -un) may not write to $root: run scripts/run once as its owner"
+        [[ -e $out/built ]] || die "$(id -un) may not write to $root: run $0 once as its owner"
         say "the sources are newer than the build, which $(id -un) may not change: using it as it is"
         exit
     fi
-    exec 9> "$out/build.lock"
+    exec 9> "$root/server/$target/build.lock"
     flock 9
-    ! is_built || exit 0
+    ! is_built "$1" || exit 0
     exec 8>> "$out/used.lock"
     if ! flock -n 8; then
         say "the sources are newer than the build, from which a program runs: using it as it is." \
@@ -129,14 +137,28 @@ build() (
         exit
     fi
     need mvn maven
-    say "building, with libraries from Maven Central"
     commit > "$out/started"
-    JAVA_HOME=$1 mvn -f "$root/pom.xml" -B -ntp -q -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
-        package -DskipTests dependency:build-classpath \
-        -Dmdep.includeScope=test -Dmdep.outputFile="$target/class.path" 8>&- 9>&- >&2
-    keep_old_paths
+    if [[ $1 == server ]]; then
+        say "building the server, with libraries from Maven Central"
+        package_modules -Dserver.only -pl server -am 8>&- 9>&-
+        keep_old_paths
+    else
+        say "building the benchmarks and simulators, with libraries from Maven Central"
+        package_modules -Ptools -DskipTests dependency:build-classpath \
+            -Dmdep.includeScope=test -Dmdep.outputFile="$target/class.path" 8>&- 9>&-
+    fi
     mv "$out/started" "$out/built"
 )
+
+# package_modules OPTION...: runs Maven, and prints only its errors and each module that it begins.
+package_modules() {
+    # The optimizing compiler would take more processor time than the build itself.
+    JAVA_HOME=$home MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:--XX:+UseParallelGC}" \
+        mvn -f "$root/pom.xml" -B -ntp -T 2 -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
+        package "$@" 2>&1 \
+        | sed -uE -e 's/\x1b\[[0-9;]*m//g' -e 's,^\[INFO] Building (.*) [0-9][^ ]* +(\[[0-9]+/[0-9]+])$,  \2 \1,' \
+            -e '/^(\[(INFO|WARNING)]|$)/d' >&2
+}
 
 # keep_old_paths: the first release told Java programs to take its classes from server/target-fast/lib, and
 # perf/target-perf/built told whether scripts/demo was built. Each library has its own link: a build with
@@ -150,10 +172,10 @@ keep_old_paths() {
     touch "$root/perf/target-perf/built"
 }
 
-# hold_build TARGET: no build changes the files there while this process or the program that it becomes
-# is running.
+# hold_build TARGET [MODULE]: no build changes the files there while this process or the program that it
+# becomes is running.
 hold_build() {
-    local lock=$root/server/$1/used.lock held
+    local lock=$root/${2:-server}/$1/used.lock held
     [[ -r $lock ]] || return 0
     exec {held}< "$lock"
     flock -s "$held"
