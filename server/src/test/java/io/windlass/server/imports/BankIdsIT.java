@@ -15,10 +15,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports that overlap, imported into a node with four partitions. */
+@Tag("wallet")
 class BankIdsIT {
     private static final String HEADING = "Date,Payee,Amount (EUR),Fee,Transaction ID\n";
 

@@ -36,10 +36,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of keys and tokens on one node, as its users meet it. */
+@Tag("platform")
 class AccessIT {
     private static final String ENDED = "1008 unauthenticated";
     private static final String SITE = "https://admin.example";

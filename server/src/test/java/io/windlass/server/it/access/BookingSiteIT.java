@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A booking site on a node with keys: its guests have tokens, and its staff edit the catalogue. */
+@Tag("hotel")
 class BookingSiteIT {
     private static final String HOTEL = "/v1/hotels/h1";
     private static final String ROOM = "{\"name\":\"Double\",\"rooms\":5,\"guests\":2,\"rate\":\"%d\"}";

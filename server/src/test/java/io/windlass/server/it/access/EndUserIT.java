@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One end user in all systems, on two partitions. */
+@Tag("platform")
 class EndUserIT {
     private static final String CAFE = "{'name':'%s','latitude':1,'longitude':1}";
 

@@ -11,11 +11,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaderboards, friends and places in the console. Each test loads a sample and removes it. */
+@Tag("leaderboard")
+@Tag("friends")
+@Tag("places")
 class AppsConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

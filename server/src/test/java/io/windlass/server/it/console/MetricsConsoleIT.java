@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The sections Metrics and Alerts, on a node with keys. */
+@Tag("metrics")
 class MetricsConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(7));
     private static final String MARKUP = "<img src=x onerror=alert(1)>";

@@ -15,12 +15,16 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The wallet, the payments and the hotels in the console, on three partitions. */
+@Tag("wallet")
+@Tag("payment")
+@Tag("hotel")
 class MoneyConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

@@ -28,12 +28,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client of the binary protocol against the real server. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("client")
 class ClientIT {
     private static final int INSUFFICIENT_FUNDS = 1_032;
     private static final int KILLS = 3;
