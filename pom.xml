@@ -42,8 +42,10 @@
     <!-- Nodes of integration tests start with cheap options: see ShortLived. -->
     <windlass.shortLived>true</windlass.shortLived>
 
-    <!-- On two processors the optimizing compiler costs unit tests more time than it saves them. -->
-    <unit.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m</unit.jvm>
+    <!-- On two processors the optimizing compiler costs tests more time than it saves them. Without it the code
+         cache would have 48 MB, and a long run would compile the same methods again and again. -->
+    <quick.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:-UseCodeCacheFlushing -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</quick.jvm>
+    <unit.jvm>${quick.jvm} -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m</unit.jvm>
     <!-- The tests that run on a second JDK as well. -->
     <second.jdk.tests>**/edge/disk/*Test,**/edge/node/hosting/*Test,**/edge/listener/*Test,**/edge/client/*Test,TlsTest,BinaryTlsTest,PeerNetworkTest,HttpConnectionTest,StreamTest,MetricsTest,FileLimitTest,EventLoopsTest</second.jdk.tests>
     <second.jdk.its>RestartIT,WalletIT,BinaryIT,MetricsIT</second.jdk.its>
@@ -643,7 +645,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- These tests mostly wait for servers, which need the processors more than a compiler. -->
-            <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/${jvm.options}"</argLine>
+            <argLine>-ea ${quick.jvm} "@${conf}/${jvm.options}"</argLine>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <groups>${it.tags}</groups>
@@ -826,7 +828,7 @@
                 </goals>
                 <configuration>
                   <jvm>${second.jdk}/bin/java</jvm>
-                  <argLine>-ea -XX:TieredStopAtLevel=1 "@${conf}/jvm-25.options"</argLine>
+                  <argLine>-ea ${quick.jvm} "@${conf}/jvm-25.options"</argLine>
                   <test>${second.jdk.its}</test>
                   <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                   <reportsDirectory>${project.build.directory}/failsafe-second-jdk-reports</reportsDirectory>

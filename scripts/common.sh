@@ -9,6 +9,11 @@ target=${BUILT_TARGET:-target-run}
 # Numbers are printed alike everywhere, and a JVM reads any file name, also where no locale is set.
 export LC_ALL=C.UTF-8
 
+# Maven's JVM. The optimizing compiler would take more processor time than the build itself; without that
+# compiler the code cache would be too small for javac and its checkers.
+maven_jvm="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseTransparentHugePages"
+maven_jvm+=" ${MAVEN_OPTS:--XX:+UseParallelGC -XX:InitialRAMPercentage=8 -XX:MetaspaceSize=256m}"
+
 say() { echo "$*" >&2; }
 
 die() {
@@ -152,8 +157,7 @@ build() (
 
 # package_modules OPTION...: runs Maven, and prints only its errors and each module that it begins.
 package_modules() {
-    # The optimizing compiler would take more processor time than the build itself.
-    JAVA_HOME=$home MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:--XX:+UseParallelGC}" \
+    JAVA_HOME=$home MAVEN_OPTS=$maven_jvm \
         mvn -f "$root/pom.xml" -B -ntp -T 2 -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
         package "$@" 2>&1 \
         | sed -uE -e 's/\x1b\[[0-9;]*m//g' -e 's,^\[INFO] Building (.*) [0-9][^ ]* +(\[[0-9]+/[0-9]+])$,  \2 \1,' \
