@@ -14,6 +14,7 @@ import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.edge.node.routing.Relays;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.server.backup.NodeStorage;
 import io.windlass.server.config.GroupCounts;
@@ -153,7 +154,8 @@ final class Node {
     private List<Feature<?>> features(Features.Maker maker) {
         var payments = config.payments().settings(() -> address);
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments)).stream()
-                .<Feature<?>>map(feature -> feature.in(() -> data.incarnation()))
+                .<Feature<?>>map(
+                        one -> one instanceof RestoreAwareFeature<?> aware ? aware.in(() -> data.incarnation()) : one)
                 .toList();
     }
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.partitions.Replicas;
@@ -260,7 +262,7 @@ class FeatureContractTest {
                     || feature.endpoints().stream()
                             .flatMap(one -> one.fields().stream())
                             .anyMatch(field -> field.name().matches("user(s|_id)?|owner"));
-            List<String> routes = feature.userRoutes();
+            List<String> routes = OptionalParts.userRoutes(feature);
             assertEquals(knowsUsers, routes.stream().anyMatch(route -> route.startsWith("GET")));
             assertEquals(
                     knowsUsers && !(feature instanceof WalletFeature),
@@ -313,6 +315,7 @@ class FeatureContractTest {
                         .flatMap(group -> Replicas.features(FEATURES, group).stream())
                         .distinct()
                         .toList(),
-                feature -> assertEquals(List.of(), feature.division().missing(feature.tables())));
+                feature -> assertEquals(
+                        List.of(), SplittableFeature.divisionOf(feature).missing(feature.tables())));
     }
 }

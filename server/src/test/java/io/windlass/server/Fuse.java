@@ -1,7 +1,8 @@
 package io.windlass.server;
 
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -16,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A feature with a bug that a test switches on: it throws when its partition asks for committed
  * state, which is behind every frame and at the end of recovery.
  */
-public final class Fuse implements Feature<Object> {
+public final class Fuse implements SharingFeature<Object> {
     private final String group;
     private final AtomicInteger failures = new AtomicInteger();
     private final List<WeakReference<Object>> states = new CopyOnWriteArrayList<>();
@@ -37,6 +38,11 @@ public final class Fuse implements Feature<Object> {
             throw new IllegalStateException("the fuse has blown");
         }
         return 0;
+    }
+
+    @Override
+    public SharedTable shared(Object committed) {
+        return NOTHING_SHARED;
     }
 
     @Override

@@ -8,7 +8,10 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.CommittedViewFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Published;
 import io.windlass.kernel.rule.Command;
@@ -37,8 +40,8 @@ final class BareFeature<S> implements Published {
         this.feature = feature;
         this.tables = new Tables(feature.tables());
         this.committed = feature.state(tables.committed());
-        this.decided = feature.decidedState(tables.decided(), committed);
-        feature.genesis(decided).forEach(this::run);
+        this.decided = CommittedViewFeature.decidedStateOf(feature, tables.decided(), committed);
+        GenesisFeature.genesisOf(feature, decided).forEach(this::run);
         commit();
     }
 
@@ -101,6 +104,6 @@ final class BareFeature<S> implements Published {
 
     @Override
     public <T extends SharedTable> T shared(Class<T> type) {
-        return type.cast(feature.shared(committed));
+        return type.cast(SharingFeature.sharedOf(feature, committed));
     }
 }

@@ -11,6 +11,7 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.hosting.RaftVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
+import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
@@ -66,7 +67,7 @@ public record Replicas(
                 features.stream().filter(one -> one.group().equals(group)).toList();
         List<Feature<?>> all = new ArrayList<>(own);
         all.add(FormatFeature.ONLY);
-        if (own.stream().anyMatch(Feature::isExported)) {
+        if (own.stream().anyMatch(ExportedFeature.class::isInstance)) {
             all.add(ExportFeature.ONLY);
         }
         return all;

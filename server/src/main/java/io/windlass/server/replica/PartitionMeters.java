@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.search.Search;
 import io.windlass.edge.listener.AnswerTimes;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.rule.MessageType;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,7 +63,9 @@ public final class PartitionMeters {
                         .register(registry);
                 events.put(type.number(), counter);
             }
-            feature.businessEvents().forEach(name -> businessEvents.put(name, business(name)));
+            if (feature instanceof PublishingFeature<?> publishing) {
+                publishing.businessEvents().forEach(name -> businessEvents.put(name, business(name)));
+            }
         }
         this.commits = AnswerTimes.timer("windlass_frame_commit")
                 .description("Commit latency, from the decision of a frame to its commit")

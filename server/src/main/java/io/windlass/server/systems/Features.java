@@ -14,6 +14,7 @@ import io.windlass.features.users.UsersFeature;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
@@ -38,11 +39,11 @@ public final class Features {
 
     /** All features, wired to the given dependencies. */
     public static List<Feature<?>> with(SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
-        Feature<?> wallet = new WalletFeature();
-        Feature<?> hotel = new HotelFeature(payments);
-        Feature<?> payment = new PaymentFeature(payments);
-        Feature<?> alerts = new AlertsFeature();
-        Feature<?> leaderboard = new LeaderboardFeature(sets);
+        PublishingFeature<?> wallet = new WalletFeature();
+        PublishingFeature<?> hotel = new HotelFeature(payments);
+        PublishingFeature<?> payment = new PaymentFeature(payments);
+        PublishingFeature<?> alerts = new AlertsFeature();
+        PublishingFeature<?> leaderboard = new LeaderboardFeature(sets);
         var ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
                 .flatMap(feature -> feature.webhookEvents().stream())
                 .collect(Collectors.toSet());

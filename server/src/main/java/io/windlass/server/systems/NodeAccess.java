@@ -8,6 +8,7 @@ import io.windlass.edge.access.IdentityProvider;
 import io.windlass.edge.node.outbound.NodeCalls;
 import io.windlass.edge.node.outbound.NodeUserRoutes;
 import io.windlass.features.keys.KeysFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.server.config.AccessConfig;
 import io.windlass.server.config.NodeConfig;
 import java.io.IOException;
@@ -40,14 +41,14 @@ public final class NodeAccess {
                 provider,
                 config.isLegacy());
         var systems = out.features().stream()
-                .filter(one -> !one.userRoutes().isEmpty()
+                .filter(one -> one instanceof UserDataFeature
                         && node.systems().serves(one.access().system()))
                 .toList();
         out.service()
                 .offer(new NodeUserRoutes(
                         new NodeCalls(systems, out.service()),
                         systems.stream()
-                                .flatMap(one -> one.userRoutes().stream())
+                                .flatMap(one -> ((UserDataFeature<?>) one).userRoutes().stream())
                                 .toList()));
         callers.refused().register(registry);
     }

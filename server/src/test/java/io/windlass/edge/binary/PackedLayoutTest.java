@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.NoTables;
@@ -48,7 +49,7 @@ class PackedLayoutTest {
         LiveRun<S> live = new LiveRun<>(feature);
         open(feature, live, "bank", "external");
         open(feature, live, "alice", "customer");
-        PackedKind<S> kind = feature.packed().get(0);
+        PackedKind<S> kind = PackedFeature.packedOf(feature).get(0);
         Matcher bank = resolve(live, kind, "bank");
         long debit = Long.parseLong(bank.group(1));
         int currency = Integer.parseInt(bank.group(2)) & 0xFFFF;

@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.NoTables;
@@ -70,7 +71,7 @@ class ScoreLayoutTest {
     /** Opens a leaderboard and returns its handle. */
     private static <S> long openChess(CalledFeature<S> leaderboards) {
         leaderboards.call("POST /v1/leaderboards", "id", "chess");
-        PackedKind<S> kind = leaderboards.feature().packed().get(0);
+        PackedKind<S> kind = PackedFeature.packedOf(leaderboards.feature()).get(0);
         Answer resolved = leaderboards
                 .live()
                 .ask(kind.resolver().handleOf(new NoTables(), 0, "chess").question());
@@ -87,7 +88,7 @@ class ScoreLayoutTest {
     }
 
     private static <S> Packed<S> submit(CalledFeature<S> leaderboards, byte[] commands) {
-        PackedKind<S> kind = leaderboards.feature().packed().get(0);
+        PackedKind<S> kind = PackedFeature.packedOf(leaderboards.feature()).get(0);
         Packed<S> packed =
                 kind.opener().open(new Packed.Caller(0, false), commands).orElseThrow();
         for (int i = 0; i < packed.count(); i++) {

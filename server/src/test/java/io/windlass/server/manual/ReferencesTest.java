@@ -7,6 +7,7 @@ import io.windlass.edge.http.pages.ProblemPages;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.webhook.AnnouncedEvents;
 import io.windlass.server.it.harness.ManualPages;
@@ -47,9 +48,9 @@ class ReferencesTest {
         EVENT.matcher(ManualPages.read("events")).results().forEach(row -> meanings.put(row.group(1), row.group(2)));
         StringBuilder page = new StringBuilder();
         for (Feature<?> feature : Features.all()) {
-            if (!feature.webhookEvents().isEmpty()) {
+            if (!OptionalParts.webhookEvents(feature).isEmpty()) {
                 page.append(heading(feature)).append("| event | is sent when |\n|---|---|\n");
-                for (String name : feature.webhookEvents()) {
+                for (String name : OptionalParts.webhookEvents(feature)) {
                     page.append(row(code(name), meanings.getOrDefault(name, "")));
                 }
             }
@@ -66,8 +67,8 @@ class ReferencesTest {
     void theStreamKnowsEveryAnnouncedEvent() {
         assertEquals(
                 Features.all().stream()
-                        .filter(one -> one.businessEvents().isEmpty())
-                        .flatMap(one -> one.webhookEvents().stream())
+                        .filter(one -> OptionalParts.businessEvents(one).isEmpty())
+                        .flatMap(one -> OptionalParts.webhookEvents(one).stream())
                         .toList(),
                 AnnouncedEvents.NAMES);
     }

@@ -4,8 +4,8 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
+import io.windlass.kernel.feature.FinalFileFeature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A test feature with events of any chosen size, which throws at any chosen step. */
-final class Letters implements Feature<String> {
+final class Letters implements FinalFileFeature<String> {
     /** The overhead of an event in bytes: its header and its word count. */
     static final int HEAD_BYTES = 12;
 

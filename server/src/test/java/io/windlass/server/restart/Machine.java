@@ -4,6 +4,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
@@ -186,7 +187,7 @@ public final class Machine implements PartitionObserver {
     }
 
     private <S> void submitDue(Feature<S> feature) {
-        feature.due(partition.committed(feature), Deadlines.at(time.epochNanos()))
+        OptionalParts.due(feature, partition.committed(feature), Deadlines.at(time.epochNanos()))
                 .forEach(command -> submit(feature, command, reply -> {}));
     }
 

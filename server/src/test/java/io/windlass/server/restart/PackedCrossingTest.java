@@ -16,6 +16,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.Packed;
@@ -137,7 +138,7 @@ class PackedCrossingTest {
                         .u64(0)
                         .u64(0);
             }
-            packed = feature.packed()
+            packed = PackedFeature.packedOf(feature)
                     .get(0)
                     .opener()
                     .open(new Packed.Caller(0, true), bytes.toBytes())
@@ -180,7 +181,7 @@ class PackedCrossingTest {
             machine.partition()
                     .ask(
                             feature,
-                            feature.packed()
+                            PackedFeature.packedOf(feature)
                                     .get(0)
                                     .resolver()
                                     .handleOf(new NoTables(), 0, id)

@@ -4,7 +4,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
@@ -66,10 +68,11 @@ final class SkewedGroup {
         for (int log = 0; log < LOGS; log++) {
             Route here = Route.at(log);
             S rows = rows(feature, log);
-            feature.due(rows, Deadlines.at(time.epochNanos())).forEach(due -> submit(feature, here, due, any -> {}));
-            feature.sharedChanges(rows(feature, 0), feature.sharedNumber(rows))
+            OptionalParts.due(feature, rows, Deadlines.at(time.epochNanos()))
+                    .forEach(due -> submit(feature, here, due, any -> {}));
+            OptionalParts.sharedChanges(feature, rows(feature, 0), SharingFeature.sharedNumberOf(feature, rows))
                     .forEach(change -> submit(feature, here, change, any -> {}));
-            feature.errands(rows)
+            OptionalParts.errands(feature, rows)
                     .forEach(errand -> submit(feature, errand.to(), errand.command(), reply -> {
                         if (reply.isAccepted()) {
                             submit(feature, errand.from(), errand.then(), any -> {});
@@ -108,7 +111,8 @@ final class SkewedGroup {
                 .filter(one -> words.equals(one.method() + " " + one.path()))
                 .findFirst()
                 .orElseThrow();
-        var request = good(ReadRequest.read(0, feature.shared(rows(feature, 0)), endpoint.fields(), fields));
+        var request = good(
+                ReadRequest.read(0, SharingFeature.sharedOf(feature, rows(feature, 0)), endpoint.fields(), fields));
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
             submit(feature, good(submit.reader().read(request)), then);
         } else if (endpoint.verb() instanceof Verb.Ask<S> ask) {

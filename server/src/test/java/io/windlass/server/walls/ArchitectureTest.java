@@ -1,9 +1,11 @@
 package io.windlass.server.walls;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.record.Message;
 import io.windlass.server.systems.Features;
 import java.util.List;
@@ -30,6 +32,12 @@ class ArchitectureTest {
     Stream<DynamicTest> everyLayerIsLookedAt() {
         return Stream.of("base", "kernel", "features", "edge", "metrics", "server")
                 .map(layer -> DynamicTest.dynamicTest(layer, () -> assertIsThere(layer)));
+    }
+
+    @Test
+    void aFeatureHasFewMethods() {
+        int methods = Feature.class.getMethods().length;
+        assertTrue(methods <= 12, "Feature has " + methods + " methods; instead: an optional interface");
     }
 
     /** A message that its feature does not list could be logged, but never read again. */

@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
@@ -110,8 +111,8 @@ class ForwardingTest {
                 .filter(one -> (one.method() + " " + one.path()).equals("POST " + TRANSFERS))
                 .findFirst()
                 .orElseThrow();
-        SharedTable currencies =
-                node.service.shared(wallet.shared(wallet.state(new Tables(wallet.tables()).committed()))
+        SharedTable currencies = node.service.shared(
+                SharingFeature.sharedOf(wallet, wallet.state(new Tables(wallet.tables()).committed()))
                         .getClass());
         Map<String, Object> fields = new JsonObject(transfer("to-" + to, "bank", to, "1.00")).getMap();
         Request request = ((Read.Good<Request>) ReadRequest.read(0, currencies, endpoint.fields(), fields)).value();

@@ -7,6 +7,7 @@ import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -241,7 +242,7 @@ class EveryRouteIT {
             try (Redis redis = new Redis(node.redisPort)) {
                 redis.send("AUTH " + key.getValue().key());
                 for (RespCommand<?> command : Features.all().stream()
-                        .<RespCommand<?>>flatMap(one -> one.respCommands().stream())
+                        .<RespCommand<?>>flatMap(one -> OptionalParts.respCommands(one).stream())
                         .toList()) {
                     String reply = redis.send((command.name()
                                     + " "

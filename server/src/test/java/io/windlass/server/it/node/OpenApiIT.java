@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -217,7 +218,7 @@ class OpenApiIT {
         walk(document, node -> node.path("x-windlass-codes").forEach(c -> codes.add(c.asText())));
         for (Feature<?> feature : Features.all()) {
             feature.rejections().forEach(no -> assertTrue(codes.contains(no.code()), no.code()));
-            feature.malformedCodes().forEach(code -> assertTrue(codes.contains(code), code));
+            OptionalParts.malformedCodes(feature).forEach(code -> assertTrue(codes.contains(code), code));
         }
         for (String code : codes) {
             http.get("/problems/" + code).expect(200).has("/code", code);

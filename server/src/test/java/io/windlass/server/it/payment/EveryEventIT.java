@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.windlass.base.client.Await;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.server.it.harness.Kafka;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -26,8 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("kafka")
 class EveryEventIT {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final List<String> DECLARED =
-            Features.all().stream().flatMap(one -> one.webhookEvents().stream()).toList();
+    private static final List<String> DECLARED = Features.all().stream()
+            .flatMap(one -> OptionalParts.webhookEvents(one).stream())
+            .toList();
 
     private final Set<String> hooked = ConcurrentHashMap.newKeySet();
 

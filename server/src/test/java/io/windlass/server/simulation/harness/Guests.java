@@ -3,7 +3,10 @@ package io.windlass.server.simulation.harness;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -21,7 +24,8 @@ import java.util.stream.LongStream;
  * A test feature that adds and removes rows and texts. It has no clients: the leader submits a few
  * rounds at a time, up to a fixed number.
  */
-public final class Guests implements Feature<GuestBook> {
+public final class Guests
+        implements ScheduledFeature<GuestBook>, SplittableFeature<GuestBook>, SharingFeature<GuestBook> {
     public static final int STIRRED = 0xFF02;
     private static final int STIR = 0xFF01;
     private static final int AT_ONCE = 5;
@@ -64,6 +68,11 @@ public final class Guests implements Feature<GuestBook> {
     public long sharedNumber(GuestBook committed) {
         committed.check();
         return 0;
+    }
+
+    @Override
+    public SharedTable shared(GuestBook committed) {
+        return NOTHING_SHARED;
     }
 
     private record Stir(long round) implements Command<GuestBook> {

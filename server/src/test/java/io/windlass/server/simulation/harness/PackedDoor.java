@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
@@ -109,6 +110,6 @@ final class PackedDoor<S> {
     }
 
     private PackedKind<S> kind() {
-        return feature.packed().get(0);
+        return PackedFeature.packedOf(feature).get(0);
     }
 }

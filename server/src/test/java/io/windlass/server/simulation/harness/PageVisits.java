@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PageFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.protocol.Page;
@@ -68,7 +69,7 @@ public record PageVisits(Caller.Site site, int partitions) {
             then.accept(Optional.empty());
             return;
         }
-        Page<S> page = feature.pages().stream()
+        Page<S> page = PageFeature.pagesOf(feature).stream()
                 .filter(one -> path.equals(one.method() + " " + one.path()))
                 .findFirst()
                 .orElseThrow();

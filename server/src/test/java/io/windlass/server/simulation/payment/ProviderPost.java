@@ -8,6 +8,7 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Deadlines;
@@ -79,7 +80,7 @@ final class ProviderPost {
     }
 
     private <S> List<Effect<S>> built(Feature<S> feature, S rows) {
-        return feature.effects(rows, Deadlines.at(stage.epochNanos())).stream()
+        return OptionalParts.effects(feature, rows, Deadlines.at(stage.epochNanos())).stream()
                 .map(one -> new Effect<>(one.id(), one.call(), one.then()))
                 .toList();
     }

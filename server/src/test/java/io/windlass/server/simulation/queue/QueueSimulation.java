@@ -145,7 +145,7 @@ final class QueueSimulation {
 
     private TransactionalWriter writer() {
         return new TransactionalWriter(
-                queue.broker(new NoTables()).orElseThrow(),
+                queue.broker(new NoTables()),
                 chance.fork(),
                 (plan, then) -> {
                     busy++;

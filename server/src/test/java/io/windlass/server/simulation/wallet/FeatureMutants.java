@@ -7,6 +7,10 @@ import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.PackedFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.PackedKind;
@@ -117,7 +121,8 @@ public final class FeatureMutants {
         return new Mutant<>(feature, (type, isReplay, words, count) -> true, false);
     }
 
-    private static final class Mutant<S extends ChannelState> implements RunFeature<S> {
+    private static final class Mutant<S extends ChannelState>
+            implements RunFeature<S>, PackedFeature<S>, GenesisFeature<S>, SharingFeature<S> {
         private final RunFeature<S> feature;
         private final Bug bug;
         private final boolean shares;
@@ -179,27 +184,27 @@ public final class FeatureMutants {
 
         @Override
         public List<PackedKind<S>> packed() {
-            return feature.packed();
+            return PackedFeature.packedOf(feature);
         }
 
         @Override
         public List<Command<S>> genesis(S decided) {
-            return feature.genesis(decided);
+            return GenesisFeature.genesisOf(feature, decided);
         }
 
         @Override
         public long sharedNumber(S committed) {
-            return feature.sharedNumber(committed);
+            return SharingFeature.sharedNumberOf(feature, committed);
         }
 
         @Override
         public SharedTable shared(S committed) {
-            return feature.shared(committed);
+            return SharingFeature.sharedOf(feature, committed);
         }
 
         @Override
         public List<Command<S>> sharedChanges(S committed, long after) {
-            return shares ? feature.sharedChanges(committed, after) : List.of();
+            return shares ? OptionalParts.sharedChanges(feature, committed, after) : List.of();
         }
     }
 

@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.protocol.PackedKind;
@@ -44,7 +45,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
     }
 
     private static <S> void add(Feature<S> feature, Service service, Map<Integer, PackedHandler<?>> handlers) {
-        for (PackedKind<S> kind : feature.packed()) {
+        for (PackedKind<S> kind : PackedFeature.packedOf(feature)) {
             Optional<FrameType> type = FrameType.of(kind.number());
             Invariant.hold(
                     type.isPresent()

@@ -13,6 +13,7 @@ import io.windlass.edge.http.push.WatchHandler;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PageFeature;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.protocol.Page;
 
@@ -36,7 +37,7 @@ record FeatureHandlers(
         for (Endpoint<S> endpoint : feature.endpoints()) {
             handlers.add(endpoint.method().name(), endpoint.path(), handler(feature, endpoint));
         }
-        for (Page<S> page : feature.pages()) {
+        for (Page<S> page : PageFeature.pagesOf(feature)) {
             handlers.add(page.method().name(), page.path(), PageHandler.of(feature, page, service, shared));
         }
     }

@@ -1,6 +1,7 @@
 package io.windlass.edge.kafkawire;
 
 import io.vertx.core.Vertx;
+import io.windlass.kernel.feature.BrokerFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.RunService;
 import java.nio.ByteBuffer;
@@ -42,14 +43,15 @@ final class WireApis {
     /** Finds the APIs of the feature that has topics. */
     static WireApis of(List<Feature<?>> features, RunService service, WireNodes nodes, int transactionMillisMax) {
         Feature<?> feature = features.stream()
-                .filter(one -> one.broker(service).isPresent())
+                .filter(BrokerFeature.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        return of(feature, service, nodes, transactionMillisMax);
+        return of((BrokerFeature<?>) feature, service, nodes, transactionMillisMax);
     }
 
-    private static <S> WireApis of(Feature<S> feature, RunService service, WireNodes nodes, int transactionMillisMax) {
-        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service, nodes, transactionMillisMax);
+    private static <S> WireApis of(
+            BrokerFeature<S> feature, RunService service, WireNodes nodes, int transactionMillisMax) {
+        Desk<S> desk = new Desk<>(feature, feature.broker(service), service, nodes, transactionMillisMax);
         MessageApis<S> messages = new MessageApis<>(desk);
         return new WireApis(
                 messages,

@@ -7,6 +7,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
@@ -27,18 +28,20 @@ import java.util.stream.Collectors;
  * @param commands the commands by name
  * @param service executes them
  */
-record RespDesk<S>(Feature<S> feature, String system, Map<String, RespCommand<S>> commands, RunService service) {
+record RespDesk<S>(RespFeature<S> feature, String system, Map<String, RespCommand<S>> commands, RunService service) {
     /** The desks of all features by the names of their commands. */
     static Map<String, RespDesk<?>> of(List<Feature<?>> features, RunService service) {
         Map<String, RespDesk<?>> desks = new HashMap<>();
         for (Feature<?> feature : features) {
-            RespDesk<?> desk = of(feature, service);
-            desk.commands.keySet().forEach(name -> desks.put(name, desk));
+            if (feature instanceof RespFeature<?> resp) {
+                RespDesk<?> desk = of(resp, service);
+                desk.commands.keySet().forEach(name -> desks.put(name, desk));
+            }
         }
         return Map.copyOf(desks);
     }
 
-    private static <S> RespDesk<S> of(Feature<S> feature, RunService service) {
+    private static <S> RespDesk<S> of(RespFeature<S> feature, RunService service) {
         Map<String, RespCommand<S>> commands =
                 feature.respCommands().stream().collect(Collectors.toUnmodifiableMap(RespCommand::name, one -> one));
         return new RespDesk<>(feature, feature.access().system(), commands, service);

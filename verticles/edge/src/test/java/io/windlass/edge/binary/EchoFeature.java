@@ -12,7 +12,9 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.PackedFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
@@ -30,7 +32,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Takes transfers packed, and gives back each one's amount as the balance of its source. */
-final class EchoFeature implements Feature<EchoFeature.Nothing> {
+final class EchoFeature
+        implements GenesisFeature<EchoFeature.Nothing>,
+                SharingFeature<EchoFeature.Nothing>,
+                PackedFeature<EchoFeature.Nothing> {
     private static final int OPERATION_AT = 42;
     private static final int AMOUNT_AT = 32;
 

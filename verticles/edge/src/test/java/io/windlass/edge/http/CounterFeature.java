@@ -7,7 +7,9 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.DocumentedFeature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -27,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A small feature that the edge's tests serve: named counters that never fall below zero. */
-public final class CounterFeature implements Feature<CounterFeature.Counters> {
+public final class CounterFeature
+        implements GenesisFeature<CounterFeature.Counters>,
+                SharingFeature<CounterFeature.Counters>,
+                DocumentedFeature<CounterFeature.Counters> {
     static final Field<String> ID = Field.path("id", FieldTypes.text("[^!]{1,64}", 64, "invalid-id"), "visits");
     static final Field<String> TRANSACTION = Field.body(
                     "transaction_id", FieldTypes.text("\\S+", 36, "invalid-id"), "t-1")

@@ -4,7 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.Finding;
@@ -19,7 +19,7 @@ import java.util.List;
  * A test feature: {@code NOTE word} is a command, {@code LOOK word} is a read, and both answer with
  * the word.
  */
-final class NotesFeature implements Feature<Void> {
+final class NotesFeature implements RespFeature<Void> {
     @Override
     public String name() {
         return "notes";

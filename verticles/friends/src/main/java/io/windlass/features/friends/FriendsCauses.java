@@ -2,18 +2,13 @@ package io.windlass.features.friends;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
+import io.windlass.kernel.feature.CausalFeature;
 import io.windlass.kernel.feature.Causes;
-import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.split.Division;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The part of the friends' feature that keeps a friendship and its copy together in a restore and in a split. */
-interface FriendsCauses extends Feature<Friends> {
-    @Override
-    default Division<Friends> division() {
-        return Friends.division();
-    }
+/** The part of the friends' feature that keeps a friendship and its copy together in a restore. */
+interface FriendsCauses extends CausalFeature<Friends> {
 
     @Override
     default Causes<Friends> causes(List<Causes.Log<Friends>> group) {

@@ -5,7 +5,13 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SignalFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -15,14 +21,21 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.signal.Signals;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
-public final class FriendsFeature implements FriendsCauses {
+public final class FriendsFeature
+        implements FriendsCauses,
+                ScheduledFeature<Friends>,
+                ErrandFeature<Friends>,
+                SplittableFeature<Friends>,
+                SignalFeature<Friends>,
+                UserDataFeature<Friends>,
+                DocumentedFeature<Friends> {
     static final String NAME = "friends";
 
     private final LiveRules rules;
@@ -118,8 +131,8 @@ public final class FriendsFeature implements FriendsCauses {
 
     /** Copies each changed friendship to the second user's partition. */
     @Override
-    public Optional<Signals<Friends>> signals() {
-        return Optional.of(new LiveSignals(rules, trails, positions));
+    public Signals<Friends> signals() {
+        return new LiveSignals(rules, trails, positions);
     }
 
     @Override
@@ -130,5 +143,10 @@ public final class FriendsFeature implements FriendsCauses {
     @Override
     public List<Errand<Friends>> errands(Friends committed) {
         return new FriendsTimers(rules).errands(committed);
+    }
+
+    @Override
+    public Division<Friends> division() {
+        return Friends.division();
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
@@ -30,7 +31,7 @@ class FriendshipExpiryTest {
         befriendUntil("2030-01-01T00:00:00Z");
         friends.live().commitAll();
         Friends committed = friends.feature().state(friends.live().tables().committed());
-        List<Command<Friends>> due = friends.feature().due(committed, Deadlines.at(Long.MAX_VALUE - 1));
+        List<Command<Friends>> due = OptionalParts.due(friends.feature(), committed, Deadlines.at(Long.MAX_VALUE - 1));
         assertEquals(1, due.size());
         // when
         befriendUntil("2040-01-01T00:00:00Z");

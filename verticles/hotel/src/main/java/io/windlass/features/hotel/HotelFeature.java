@@ -24,8 +24,14 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.ArchivingFeature;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.archive.RecordArchive;
@@ -40,7 +46,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Hotels and their reservations. */
-public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeature<Hotels> {
+public final class HotelFeature
+        implements ChannelFeature<Hotels>,
+                ArchivingFeature<Hotels>,
+                ScheduledFeature<Hotels>,
+                EffectFeature<Hotels>,
+                SplittableFeature<Hotels>,
+                PublishingFeature<Hotels>,
+                UserDataFeature<Hotels>,
+                DocumentedFeature<Hotels> {
 
     private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(
             HotelCommand.class, BillCommand.class, DraftForUser.class, MoneyNews.class);

@@ -11,6 +11,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
@@ -79,7 +80,7 @@ final class StayClient {
     }
 
     private static <S> SharedTable shared(StayPartition.Hosted<S> wallet) {
-        return wallet.feature.shared(wallet.committed);
+        return SharingFeature.sharedOf(wallet.feature, wallet.committed);
     }
 
     @SuppressWarnings("unchecked")

@@ -9,7 +9,10 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -73,16 +76,17 @@ final class StayPartition {
         }
 
         private void begin() {
-            feature.genesis(decided).forEach(this::submit);
+            GenesisFeature.genesisOf(feature, decided).forEach(this::submit);
         }
 
         private void divide(Fork fork) {
-            assertTrue(feature.division().isDrained(committed, tables.committed()), feature.name());
-            feature.division().apply(committed, tables.committed(), fork);
+            assertTrue(SplittableFeature.divisionOf(feature).isDrained(committed, tables.committed()), feature.name());
+            SplittableFeature.divisionOf(feature).apply(committed, tables.committed(), fork);
         }
 
         private void work() {
-            read(rows -> feature.due(rows, Deadlines.at(nowNanos))).forEach(this::submit);
+            read(rows -> OptionalParts.due(feature, rows, Deadlines.at(nowNanos)))
+                    .forEach(this::submit);
         }
 
         private <R> void sendTo(Hosted<R> receiver) {

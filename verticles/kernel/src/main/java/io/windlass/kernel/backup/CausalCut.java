@@ -1,5 +1,6 @@
 package io.windlass.kernel.backup;
 
+import io.windlass.kernel.feature.CausalFeature;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
@@ -85,7 +86,7 @@ public final class CausalCut {
         List<Causes.Log<S>> group = cursors.stream()
                 .<Causes.Log<S>>map(cursor -> new View<>(feature, cursor))
                 .toList();
-        checks.add(new Check<>(feature, feature.causes(group)));
+        checks.add(new Check<>(feature, feature instanceof CausalFeature<S> own ? own.causes(group) : Causes.none()));
     }
 
     /** The log with the oldest frame that can be applied. */

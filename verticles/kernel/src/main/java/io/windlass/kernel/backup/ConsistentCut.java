@@ -6,6 +6,7 @@ import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.channel.Ties;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.events.CommittedFrames;
@@ -195,7 +196,7 @@ public final class ConsistentCut {
             peersOf(replay, runs).tie(partition, ties);
         }
         (partition == lowest ? ties.has() : ties.needs())
-                .put(new Ties.Counter(feature.name(), lowest, 0), feature.sharedNumber(rows));
+                .put(new Ties.Counter(feature.name(), lowest, 0), SharingFeature.sharedNumberOf(feature, rows));
     }
 
     private static <S extends ChannelState> RunPeers peersOf(LogReplay replay, RunFeature<S> runs) {

@@ -4,7 +4,7 @@
  * <pre>
  *   event --evolve--> a row that describes the request, with its {@link Retry}
  *                        | committed
- *   Feature.effects ---- an Effect: a {@link OutboundCall} and what its answer leads to
+ *   EffectFeature ------ an Effect: a {@link OutboundCall} and what its answer leads to
  *                        |
  *   the node that leads -- {@link Outside} --> the world
  *                        |                       | {@link CallResult}

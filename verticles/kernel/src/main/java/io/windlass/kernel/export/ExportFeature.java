@@ -1,8 +1,8 @@
 package io.windlass.kernel.export;
 
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -13,7 +13,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** Tracks export positions in every partition whose features export events. */
-public final class ExportFeature implements Feature<Exports> {
+public final class ExportFeature implements SplittableFeature<Exports> {
     /** The only instance; the class is stateless. */
     public static final ExportFeature ONLY = new ExportFeature();
 

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param <S> the state of the feature
  */
-public interface WaitingFeature<S> {
+public interface WaitingFeature<S> extends Feature<S> {
     /** The subjects that a command takes from. It waits behind earlier commands that take from one of them. */
     List<?> sources(Command<S> command, S decided);
 

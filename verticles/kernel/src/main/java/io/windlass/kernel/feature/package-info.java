@@ -14,7 +14,39 @@
  * no floating point for money, no iteration over hash maps ({@code Map.of} is salted for each
  * process), no locale.
  *
- * <p>This package holds the descriptor of a feature. Its parts are in these packages:
+ * <p>Every system implements {@link Feature}, and one optional interface for each further thing that it does:
+ *
+ * <pre>
+ *   state       GenesisFeature        first commands of a partition
+ *               SharingFeature        tables that edges and other partitions read
+ *               ArchivingFeature      finished rows that leave memory
+ *               EvictingFeature       idle rows that go when memory is short
+ *               CommittedViewFeature  rules that read views of committed rows
+ *               WaitingFeature        commands that wait for a passing state
+ *   log         FastReplayFeature     replay without decoding
+ *               LogReadingFeature     data that stays in the log
+ *               RestoreAwareFeature   ids that a restore must not repeat
+ *               CausalFeature         causes that a restore must keep
+ *   partitions  SplittableFeature     rules for a split
+ *               ChannelFeature        messages to other partitions (in kernel.channel)
+ *               RunFeature            such messages in runs (in kernel.channel)
+ *               ErrandFeature         the exchanges that are older than channels
+ *   output      ScheduledFeature      commands that become due
+ *               EffectFeature         calls to external services
+ *               PublishingFeature     events for webhooks and streams
+ *               ExportedFeature       events for Kafka
+ *               FinalFileFeature      reports of final results
+ *   clients     BatchFeature          plans and keys of batches
+ *               PageFeature           plain HTTP
+ *               PackedFeature         the binary port
+ *               RespFeature           the Redis port
+ *               BrokerFeature         the Kafka port
+ *               SignalFeature         input that is not logged
+ *               UserDataFeature       export and erasure of an end user's data
+ *               DocumentedFeature     glossary and error codes
+ * </pre>
+ *
+ * <p>The parts of a feature are in these packages:
  *
  * <pre>
  *   kernel.rule       Command, Event, Outcome, Moment, CommandId

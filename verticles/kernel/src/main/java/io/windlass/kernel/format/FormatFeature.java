@@ -2,8 +2,8 @@ package io.windlass.kernel.format;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -15,7 +15,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** Tracks the log format, the {@link StagedChain} and the {@link SplitState} in every partition. */
-public final class FormatFeature implements Feature<Formats> {
+public final class FormatFeature implements SplittableFeature<Formats> {
     /** The only instance; the class is stateless. */
     public static final FormatFeature ONLY = new FormatFeature();
 

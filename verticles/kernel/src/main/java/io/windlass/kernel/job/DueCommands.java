@@ -1,7 +1,10 @@
 package io.windlass.kernel.job;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.LogReadingFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
@@ -50,13 +53,19 @@ public final class DueCommands {
         partition.ask(
                 feature,
                 (rows, now) -> {
-                    due.addAll(feature.read(rows, () -> feature.due(rows, deadlines.get())));
-                    partition
-                            .upkeep()
-                            .room()
-                            .shortOfMemory()
-                            .ifPresent(tenants -> due.addAll(feature.evictions(rows, deadlines.get(), tenants)));
-                    reads.addAll(feature.dueFromLog(rows, deadlines.get()));
+                    if (feature instanceof ScheduledFeature<S> scheduled) {
+                        due.addAll(feature.read(rows, () -> scheduled.due(rows, deadlines.get())));
+                    }
+                    if (feature instanceof EvictingFeature<S> evicting) {
+                        partition
+                                .upkeep()
+                                .room()
+                                .shortOfMemory()
+                                .ifPresent(tenants -> due.addAll(evicting.evictions(rows, deadlines.get(), tenants)));
+                    }
+                    if (feature instanceof LogReadingFeature<S> reading) {
+                        reads.addAll(reading.dueFromLog(rows, deadlines.get()));
+                    }
                     return new Finding.Found<>(NOTHING);
                 },
                 done -> {

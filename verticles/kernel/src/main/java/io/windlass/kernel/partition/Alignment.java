@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -96,14 +97,14 @@ public final class Alignment<S> {
     private record Version<S>(Feature<S> feature) implements RowLookup<S, Long> {
         @Override
         public Long read(S committed, Moment now) {
-            return feature.sharedNumber(committed);
+            return SharingFeature.sharedNumberOf(feature, committed);
         }
     }
 
     private record Changes<S>(Feature<S> feature, long after) implements RowLookup<S, List<Command<S>>> {
         @Override
         public List<Command<S>> read(S committed, Moment now) {
-            return feature.sharedChanges(committed, after);
+            return feature instanceof SharingFeature<S> own ? own.sharedChanges(committed, after) : List.of();
         }
     }
 

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
@@ -29,7 +30,7 @@ public final class EmptyPartition<S> {
     }
 
     public synchronized SharedTable shared() {
-        return feature.shared(state);
+        return SharingFeature.sharedOf(feature, state);
     }
 
     /** Answers as the partition with this number would; the finding needs no log. */

@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.partition.events.Hosted;
@@ -29,7 +30,7 @@ final class Genesis {
     }
 
     private <S> void add(Hosted<S> hosted, long now) {
-        for (Command<S> command : hosted.feature().genesis(hosted.committed())) {
+        for (Command<S> command : GenesisFeature.genesisOf(hosted.feature(), hosted.committed())) {
             commands.add(new WaitingCommand<>(hosted, command, this::answered, now));
         }
     }

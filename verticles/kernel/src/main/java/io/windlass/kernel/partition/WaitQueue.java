@@ -32,25 +32,23 @@ final class WaitQueue {
     }
 
     /** Whether packed commands may be decided without {@link #add}. Steps of other partitions never wait. */
-    @SuppressWarnings("unchecked") // A feature waits for its own state.
     <S> boolean isClear(PackedRun<S> run) {
         Hosted<S> hosted = run.hosted();
         return run.packed() instanceof IncomingRun<S>
-                || !(hosted.feature() instanceof WaitingFeature<?> feature)
-                || (commands.isEmpty() && !((WaitingFeature<S>) feature).isLocked(hosted.decided()));
+                || !(hosted.feature() instanceof WaitingFeature<S> feature)
+                || (commands.isEmpty() && !feature.isLocked(hosted.decided()));
     }
 
     /**
      * Takes over a command that must not log its {@code outcome} yet; false if it may. Waiting commands get a quarter
      * of the inbox, so that the messages which they wait for find room.
      */
-    @SuppressWarnings("unchecked")
     <S> boolean add(WaitingCommand<S> one, Outcome<S> outcome) {
         Hosted<S> hosted = one.hosted();
-        if (!(outcome instanceof Outcome.Logged<S> logged) || !(hosted.feature() instanceof WaitingFeature<?> any)) {
+        if (!(outcome instanceof Outcome.Logged<S> logged)
+                || !(hosted.feature() instanceof WaitingFeature<S> feature)) {
             return false;
         }
-        WaitingFeature<S> feature = (WaitingFeature<S>) any;
         Optional<BooleanSupplier> obstacle = Optional.empty();
         if (sources.isEmpty() || Collections.disjoint(sources, feature.sources(one.command(), hosted.decided()))) {
             Event<S> last = logged.events().get(logged.events().size() - 1);

@@ -1,6 +1,7 @@
 package io.windlass.kernel.rule;
 
 import io.windlass.base.wire.Source;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -18,5 +19,10 @@ public record MessageType<M>(int number, int version, int format, String name, F
     /** Reads a message body. */
     public M read(Source source) {
         return reader.apply(source);
+    }
+
+    /** The oldest format that has any of {@code types}. */
+    public static <M> int firstFormat(List<MessageType<M>> types) {
+        return types.stream().mapToInt(MessageType::format).min().orElse(1);
     }
 }

@@ -4,20 +4,43 @@ import io.windlass.features.leaderboard.api.BoardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
+import io.windlass.features.leaderboard.core.BoardDivision;
+import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Ranges;
+import io.windlass.features.leaderboard.core.SpreadCauses;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.resp.RedisPort;
 import io.windlass.features.leaderboard.spread.FinalStandings;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.BatchFeature;
+import io.windlass.kernel.feature.Causes;
+import io.windlass.kernel.feature.CommittedViewFeature;
+import io.windlass.kernel.feature.DocumentedFeature;
+import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.EffectFeature;
+import io.windlass.kernel.feature.Errand;
+import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.FinalFile;
+import io.windlass.kernel.feature.FinalFileFeature;
+import io.windlass.kernel.feature.PackedFeature;
+import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.rule.Command;
@@ -25,13 +48,31 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.ranks.SortedSets;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
-public final class LeaderboardFeature implements WinnersDueWork, RedisPort {
+public final class LeaderboardFeature
+        implements ChannelFeature<Leaderboards>,
+                RedisPort,
+                ScheduledFeature<Leaderboards>,
+                EffectFeature<Leaderboards>,
+                ErrandFeature<Leaderboards>,
+                SplittableFeature<Leaderboards>,
+                SharingFeature<Leaderboards>,
+                CommittedViewFeature<Leaderboards>,
+                ExportedFeature<Leaderboards>,
+                PublishingFeature<Leaderboards>,
+                FinalFileFeature<Leaderboards>,
+                UserDataFeature<Leaderboards>,
+                DocumentedFeature<Leaderboards>,
+                PackedFeature<Leaderboards>,
+                BatchFeature<Leaderboards> {
     /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. */
     private static final int TOMBSTONES_KEPT = 1_000;
 
@@ -131,11 +172,6 @@ public final class LeaderboardFeature implements WinnersDueWork, RedisPort {
     }
 
     @Override
-    public boolean isExported() {
-        return true;
-    }
-
-    @Override
     public long sharedNumber(Leaderboards committed) {
         return committed.lifecycle().spreadCount() + SpreadNames.FIRST;
     }
@@ -163,5 +199,33 @@ public final class LeaderboardFeature implements WinnersDueWork, RedisPort {
     @Override
     public List<String> malformedCodes() {
         return List.of(LeaderboardFields.INVALID_ID, LeaderboardFields.INVALID_POSITION);
+    }
+
+    @Override
+    public Division<Leaderboards> division() {
+        return BoardDivision.rules();
+    }
+
+    @Override
+    public List<Errand<Leaderboards>> errands(Leaderboards committed) {
+        return committed.winners().errands();
+    }
+
+    @Override
+    public List<Effect<Leaderboards>> effects(Leaderboards committed, Deadlines deadlines) {
+        return committed.winners().effects(deadlines);
+    }
+
+    @Override
+    public Causes<Leaderboards> causes(List<Causes.Log<Leaderboards>> group) {
+        return new SpreadCauses(group);
+    }
+
+    /** The items of a batch go without their ranks in all partitions. */
+    @Override
+    public Plan<Leaderboards> beforeBatch(
+            Map<Integer, Verb.Intent<Leaderboards>> intents, int first, ObjIntConsumer<Answer> onRefused) {
+        return KeyHomes.beforeBatch(
+                intents.values().iterator().next().spread().orElseThrow().apply(first));
     }
 }

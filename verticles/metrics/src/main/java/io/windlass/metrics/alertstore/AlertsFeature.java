@@ -1,8 +1,9 @@
 package io.windlass.metrics.alertstore;
 
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -15,7 +16,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** Stores the alert state. */
-public final class AlertsFeature implements Feature<Alerts> {
+public final class AlertsFeature implements PublishingFeature<Alerts>, DocumentedFeature<Alerts> {
     @Override
     public String name() {
         return "alerts";

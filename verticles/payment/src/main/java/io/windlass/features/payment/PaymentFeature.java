@@ -42,6 +42,8 @@ import io.windlass.features.payment.sandbox.ProviderCommand;
 import io.windlass.features.payment.sandbox.ProviderEvent;
 import io.windlass.features.payment.sellers.SellerCommand;
 import io.windlass.features.payment.sellers.SellerEvent;
+import io.windlass.features.payment.state.PaymentDivision;
+import io.windlass.features.payment.state.PaymentEvent;
 import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
@@ -51,10 +53,19 @@ import io.windlass.features.payment.state.WebhookEvents;
 import io.windlass.features.payment.stripe.StripeCalls;
 import io.windlass.features.payment.stripe.StripePages;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.ArchivingFeature;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.EffectFeature;
+import io.windlass.kernel.feature.PageFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.feature.RestoreAwareFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.archive.RecordArchive;
@@ -62,6 +73,9 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -71,7 +85,16 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** The payment system: charges, refunds, payouts and reconciliation. */
-public final class PaymentFeature implements DividedPayments, RestoredPayments {
+public final class PaymentFeature
+        implements ChannelFeature<Payments>,
+                ArchivingFeature<Payments>,
+                ScheduledFeature<Payments>,
+                EffectFeature<Payments>,
+                SplittableFeature<Payments>,
+                RestoreAwareFeature<Payments>,
+                PublishingFeature<Payments>,
+                DocumentedFeature<Payments>,
+                PageFeature<Payments> {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
@@ -150,11 +173,6 @@ public final class PaymentFeature implements DividedPayments, RestoredPayments {
     @Override
     public PaymentFeature in(IntSupplier cluster) {
         return new PaymentFeature(settings, kept, cluster);
-    }
-
-    @Override
-    public int incarnation() {
-        return incarnation.getAsInt();
     }
 
     /** See {@link PaymentTotals#of}. */
@@ -275,5 +293,23 @@ public final class PaymentFeature implements DividedPayments, RestoredPayments {
         effects.addAll(new ReconciliationSteps(committed, deadlines).effects());
         effects.addAll(new StripeCalls(committed, deadlines, incarnation.getAsInt()).effects());
         return effects;
+    }
+
+    @Override
+    public Division<Payments> division() {
+        return PaymentDivision.rules();
+    }
+
+    /** Logs the turning points of {@link Serials}. */
+    @Override
+    public Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
+        Outcome<Payments> outcome = ArchivingFeature.super.decide(command, decided, moment);
+        if (outcome instanceof Outcome.Logged<Payments> logged
+                && logged.events().get(0) instanceof PaymentEvent
+                && !(command instanceof Serials.TimeSerials)) {
+            outcome = decided.serials.revising(outcome);
+        }
+        int restore = incarnation.getAsInt();
+        return restore != 0 ? decided.serials.afterRestore(restore, outcome) : outcome;
     }
 }

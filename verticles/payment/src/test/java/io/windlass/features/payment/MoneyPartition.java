@@ -10,7 +10,11 @@ import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -75,7 +79,7 @@ public final class MoneyPartition {
             this.feature = feature;
             this.committed = feature.state(tables.committed());
             this.decided = feature.state(tables.decided());
-            feature.genesis(decided).forEach(this::submit);
+            GenesisFeature.genesisOf(feature, decided).forEach(this::submit);
         }
 
         /** Decides a command; the answer is made on demand. */
@@ -117,7 +121,7 @@ public final class MoneyPartition {
         }
 
         SharedTable shared() {
-            return feature.shared(committed);
+            return SharingFeature.sharedOf(feature, committed);
         }
 
         private void sendTo(Hosted<?> receiver) {
@@ -168,11 +172,12 @@ public final class MoneyPartition {
     /** Lets time pass, decides the due commands, and returns the due requests to the outside. */
     List<Effect<Payments>> pass(long nanos) {
         nowNanos += nanos;
-        payments.read(() -> payments.feature.due(payments.committed, Deadlines.at(nowNanos)))
+        payments.read(() -> OptionalParts.due(payments.feature, payments.committed, Deadlines.at(nowNanos)))
                 .forEach(payments::submit);
-        return payments.read(() -> payments.feature.effects(payments.committed, Deadlines.at(nowNanos)).stream()
-                .map(one -> new Effect<>(one.id(), one.call(), one.then()))
-                .toList());
+        return payments.read(
+                () -> OptionalParts.effects(payments.feature, payments.committed, Deadlines.at(nowNanos)).stream()
+                        .map(one -> new Effect<>(one.id(), one.call(), one.then()))
+                        .toList());
     }
 
     /** Moves the archive into files, and returns their number. */
@@ -215,7 +220,7 @@ public final class MoneyPartition {
         Fork fork = Fork.of(child, partitions, log.size());
         new Forks(tables.committed()).add(fork);
         WALLET.division().apply(WALLET.state(tables.committed()), tables.committed(), fork);
-        payments.feature.division().apply(payments.committed, tables.committed(), fork);
+        SplittableFeature.divisionOf(payments.feature).apply(payments.committed, tables.committed(), fork);
         tables.settled();
     }
 

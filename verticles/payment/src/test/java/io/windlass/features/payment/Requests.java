@@ -9,6 +9,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.PageFeature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
@@ -64,7 +65,7 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     /** Opens a page, commits, and returns the body or the answer as text. */
     String open(String name, List<String> path, Map<String, String> fields, String body) {
         Visit visit = new Visit(path, fields, body, new JsonMembers(Map.copyOf(fields)), partition);
-        Page.Reading<S> reading = hosted.feature.pages().stream()
+        Page.Reading<S> reading = PageFeature.pagesOf(hosted.feature).stream()
                 .filter(one -> name.equals(one.method() + " " + one.path()))
                 .findFirst()
                 .orElseThrow()
@@ -90,7 +91,7 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                 partition);
         String path = "/v1/psp/stripe/webhooks" + (tenant.length == 0 ? "" : "/{tenant}");
         return serve(
-                hosted.feature.pages().stream()
+                PageFeature.pagesOf(hosted.feature).stream()
                         .filter(page -> page.path().equals(path))
                         .findFirst()
                         .orElseThrow()

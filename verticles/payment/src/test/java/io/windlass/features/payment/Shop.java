@@ -13,6 +13,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -173,7 +174,7 @@ public final class Shop {
 
     /** The webhooks that wait for subscribers, each as its name and its data. */
     public String announced() {
-        return feature().effects(committed(), Deadlines.at(node.nowNanos())).stream()
+        return OptionalParts.effects(feature(), committed(), Deadlines.at(node.nowNanos())).stream()
                 .map(Effect::call)
                 .filter(Announcement.class::isInstance)
                 .map(Announcement.class::cast)

@@ -14,6 +14,7 @@ import io.windlass.features.payment.state.ProviderEntries;
 import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.lineage.Lineage;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -50,7 +51,7 @@ class SplitPaymentsTest {
     @Test
     void everyTableHasARule() {
         Feature<Payments> feature = new PaymentFeature(PaymentSettings.none());
-        assertEquals(List.of(), feature.division().missing(feature.tables()));
+        assertEquals(List.of(), SplittableFeature.divisionOf(feature).missing(feature.tables()));
     }
 
     @Test

@@ -6,7 +6,9 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.DocumentedFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
@@ -22,7 +24,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages and endpoints of businesses and proximity search. */
-public final class PlacesFeature implements Feature<Businesses> {
+public final class PlacesFeature
+        implements SplittableFeature<Businesses>, UserDataFeature<Businesses>, DocumentedFeature<Businesses> {
     @Override
     public String name() {
         return "places";

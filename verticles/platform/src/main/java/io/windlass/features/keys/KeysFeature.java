@@ -7,8 +7,10 @@ import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** API keys on the log, and the audit trail. */
-public final class KeysFeature implements Feature<Keys> {
+public final class KeysFeature implements SplittableFeature<Keys>, SharingFeature<Keys>, DocumentedFeature<Keys> {
     private final Supplier<Drawn> keys;
 
     /**
@@ -99,7 +101,7 @@ public final class KeysFeature implements Feature<Keys> {
     /** Only the lowest partition has keys; an empty ring of another one would count as behind. */
     @Override
     public SharedTable shared(Keys committed) {
-        return sharedNumber(committed) == 0 ? Feature.super.shared(committed) : committed.ring();
+        return sharedNumber(committed) == 0 ? NOTHING_SHARED : committed.ring();
     }
 
     /** The plan that gives the cluster a secret for tokens, unless it has one. */

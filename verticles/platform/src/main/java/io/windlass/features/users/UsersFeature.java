@@ -5,7 +5,10 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -17,7 +20,8 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** The records of end users, and their export and erasure. */
-public final class UsersFeature implements Feature<Users> {
+public final class UsersFeature
+        implements ScheduledFeature<Users>, SplittableFeature<Users>, SharingFeature<Users>, UserDataFeature<Users> {
     @Override
     public String name() {
         return "users";
@@ -84,7 +88,7 @@ public final class UsersFeature implements Feature<Users> {
     /** Only the lowest partition has records; an empty table of another one would count as behind. */
     @Override
     public SharedTable shared(Users committed) {
-        return sharedNumber(committed) == 0 ? Feature.super.shared(committed) : committed.table();
+        return sharedNumber(committed) == 0 ? NOTHING_SHARED : committed.table();
     }
 
     @Override

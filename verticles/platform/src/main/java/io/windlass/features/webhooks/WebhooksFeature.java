@@ -6,14 +6,19 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -21,7 +26,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Webhooks and their deliveries. */
-public final class WebhooksFeature implements WebhookDivision {
+public final class WebhooksFeature
+        implements ScheduledFeature<Webhooks>,
+                EffectFeature<Webhooks>,
+                SplittableFeature<Webhooks>,
+                DocumentedFeature<Webhooks> {
     private final Entropy entropy;
     private final Set<String> reserved;
 
@@ -114,5 +123,24 @@ public final class WebhooksFeature implements WebhookDivision {
             out.text("event", announcement.event());
             out.object("data", announcement.data());
         });
+    }
+
+    /** All webhooks live in the lowest partition, and only it is asked for the id of a message. */
+    @Override
+    public Division<Webhooks> division() {
+        return new Division<Webhooks>()
+                .inherited(
+                        Webhook.ROWS,
+                        Webhook.Book.ROWS,
+                        Delivery.ROWS,
+                        Webhooks.Line.ROWS,
+                        Standing.ROWS,
+                        Cursor.ROWS,
+                        Tally.ROWS)
+                .copied(Webhooks.IDS)
+                .by((state, fork) -> state.all()
+                        .forEach(webhook -> state.cursors
+                                .find(webhook.id())
+                                .ifPresent(cursor -> state.cursors.put(cursor.in(fork.generation())))));
     }
 }

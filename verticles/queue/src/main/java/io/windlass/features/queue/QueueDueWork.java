@@ -34,7 +34,11 @@ import io.windlass.features.queue.transactions.TransactionCauses;
 import io.windlass.features.queue.transactions.TransactionTimers;
 import io.windlass.kernel.feature.Causes;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.EvictingFeature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.LogReadingFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -49,7 +53,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** The part of the queue's feature that its leader runs by itself. */
-interface QueueDueWork extends Feature<Topics> {
+interface QueueDueWork
+        extends GenesisFeature<Topics>,
+                ScheduledFeature<Topics>,
+                EvictingFeature<Topics>,
+                LogReadingFeature<Topics>,
+                ErrandFeature<Topics> {
     /** The rows of one kind in one turn. */
     int DUE_MAX = 1_000;
 

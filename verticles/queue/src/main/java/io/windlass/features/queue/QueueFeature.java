@@ -16,6 +16,15 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.BrokerFeature;
+import io.windlass.kernel.feature.DocumentedFeature;
+import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.EvictingFeature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.LogReadingFeature;
+import io.windlass.kernel.feature.RestoreAwareFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.NeededEvents;
@@ -34,7 +43,17 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
-public final class QueueFeature implements QueueDueWork {
+public final class QueueFeature
+        implements QueueDueWork,
+                ScheduledFeature<Topics>,
+                EvictingFeature<Topics>,
+                LogReadingFeature<Topics>,
+                ErrandFeature<Topics>,
+                GenesisFeature<Topics>,
+                RestoreAwareFeature<Topics>,
+                SharingFeature<Topics>,
+                DocumentedFeature<Topics>,
+                BrokerFeature<Topics> {
     private final Unpacker unpacker;
     private final Spreading spread;
     private final IntSupplier incarnation;
@@ -143,13 +162,13 @@ public final class QueueFeature implements QueueDueWork {
     }
 
     @Override
-    public Optional<NeededEvents.Finder<Topics>> neededEvents() {
-        return Optional.of(RetainedEvents::in);
+    public NeededEvents.Finder<Topics> neededEvents() {
+        return RetainedEvents::in;
     }
 
     @Override
-    public Optional<Broker<Topics>> broker(SharedTable.Source tables) {
-        return Optional.of(new KafkaBroker(unpacker, tables, spread));
+    public Broker<Topics> broker(SharedTable.Source tables) {
+        return new KafkaBroker(unpacker, tables, spread);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.DueWork;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
@@ -164,9 +165,11 @@ class EveryTableTest {
             List<Command<Topics>> due = new ArrayList<>();
             log.ask((rows, now) -> Lookup.done(
                     due::addAll,
-                    user.queue
-                            .feature()
-                            .evictions(rows, Deadlines.at(now.timeNanos() + 11_000_000_000L), tenant -> true)));
+                    OptionalParts.evictions(
+                            user.queue.feature(),
+                            rows,
+                            Deadlines.at(now.timeNanos() + 11_000_000_000L),
+                            tenant -> true)));
             due.forEach(log::submit);
             log.commitAll();
         }
@@ -180,7 +183,7 @@ class EveryTableTest {
         user.queue
                 .partitions()
                 .forEach(log -> log.ask((rows, now) ->
-                        Lookup.done(errands::addAll, user.queue.feature().errands(rows))));
+                        Lookup.done(errands::addAll, OptionalParts.errands(user.queue.feature(), rows))));
         for (Errand<Topics> errand : errands) {
             user.queue.submit(new Verb.Intent<>(errand.to(), errand.command()));
             user.queue.submit(new Verb.Intent<>(errand.from(), errand.then()));

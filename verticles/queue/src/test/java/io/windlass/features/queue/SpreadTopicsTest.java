@@ -15,6 +15,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.CalledGroup;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -131,8 +132,7 @@ class SpreadTopicsTest {
 
         List<Errand<Topics>> errands = new ArrayList<>();
         queue.ask(new Verb.Inquiry<>(
-                ID.route(),
-                (rows, now) -> Lookup.done(errands::addAll, queue.feature().errands(rows))));
+                ID.route(), (rows, now) -> Lookup.done(errands::addAll, OptionalParts.errands(queue.feature(), rows))));
         for (Errand<Topics> errand : errands) {
             queue.submit(new Verb.Intent<>(errand.to(), errand.command()));
             queue.submit(new Verb.Intent<>(errand.from(), errand.then()));

@@ -43,19 +43,32 @@ import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
 import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.runs.TakeRun;
-import io.windlass.features.wallet.runs.WalletRuns;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.EndBranch;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.channel.RunFeature;
+import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.DocumentedFeature;
+import io.windlass.kernel.feature.ExportedFeature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.PublishingFeature;
+import io.windlass.kernel.feature.RestoreAwareFeature;
+import io.windlass.kernel.feature.ScheduledFeature;
+import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
@@ -71,7 +84,21 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /** Accounts, transfers and currencies. */
-public final class WalletFeature implements WalletReplay, WalletRuns, WalletBatches, WalletWaits {
+public final class WalletFeature
+        implements WalletReplay,
+                RunFeature<Wallets>,
+                WalletBatches,
+                WalletWaits,
+                ScheduledFeature<Wallets>,
+                SplittableFeature<Wallets>,
+                GenesisFeature<Wallets>,
+                RestoreAwareFeature<Wallets>,
+                SharingFeature<Wallets>,
+                ExportedFeature<Wallets>,
+                PublishingFeature<Wallets>,
+                UserDataFeature<Wallets>,
+                DocumentedFeature<Wallets>,
+                PackedFeature<Wallets> {
     /** The names of the events that the wallet announces, such as {@code transfer.succeeded}. */
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
@@ -194,11 +221,6 @@ public final class WalletFeature implements WalletReplay, WalletRuns, WalletBatc
     }
 
     @Override
-    public boolean isExported() {
-        return true;
-    }
-
-    @Override
     public List<String> webhookEvents() {
         return BUSINESS_EVENTS;
     }
@@ -285,5 +307,15 @@ public final class WalletFeature implements WalletReplay, WalletRuns, WalletBatc
             }
         }
         return changes;
+    }
+
+    @Override
+    public RunPeers runPeers(Wallets state) {
+        return state.crossings().runs();
+    }
+
+    @Override
+    public RunCommand<Wallets> taking(Run run) {
+        return new TakeRun(run);
     }
 }

@@ -5,13 +5,13 @@ import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.runs.RunTransfers;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.FastReplayFeature;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 
 /** Replays transfers without decoding them. */
-interface WalletReplay extends Feature<Wallets> {
+interface WalletReplay extends FastReplayFeature<Wallets> {
     /** Prefetches for transfers and their steps only, since they make up most of a log. */
     @Override
     default long touch(MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
@@ -29,6 +29,11 @@ interface WalletReplay extends Feature<Wallets> {
         }
         Transferred.replay(body, committed, moment);
         return true;
+    }
+
+    @Override
+    default int shownType(MessageType<Event<Wallets>> type, Source body) {
+        return RunTransfers.isStep(type.number()) ? RunTransfers.shownType(type.number(), body) : type.number();
     }
 
     private static boolean isTransfer(MessageType<Event<Wallets>> type) {

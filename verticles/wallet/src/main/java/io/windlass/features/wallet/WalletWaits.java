@@ -22,7 +22,6 @@ import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.ChannelCommand;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.WaitingFeature;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
@@ -35,7 +34,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Lets a request wait while it lacks only money that is in flight, or names an account that is locked. */
-interface WalletWaits extends Feature<Wallets>, WaitingFeature<Wallets> {
+interface WalletWaits extends WaitingFeature<Wallets> {
     /** The try of another partition may be deferred, and the payment of a client may be listed. */
     @Override
     default Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {

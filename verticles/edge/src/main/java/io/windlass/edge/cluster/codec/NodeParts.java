@@ -1,7 +1,10 @@
 package io.windlass.edge.cluster.codec;
 
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.BrokerFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PageFeature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.HashMap;
@@ -21,11 +24,12 @@ final class NodeParts {
 
     NodeParts(List<Feature<?>> features) {
         for (Feature<?> feature : features) {
-            List<Object> own = feature.nodeParts();
+            List<Object> own = feature instanceof BrokerFeature<?> broker ? broker.nodeParts() : List.of();
+            List<?> commands = feature instanceof RespFeature<?> resp ? resp.respCommands() : List.of();
             for (int i = 0; i < own.size(); i++) {
                 declared.put(own.get(i), "part " + i + " of " + feature.name());
             }
-            Stream.<List<?>>of(List.of(feature), own, feature.endpoints(), feature.pages(), feature.respCommands())
+            Stream.<List<?>>of(List.of(feature), own, feature.endpoints(), PageFeature.pagesOf(feature), commands)
                     .flatMap(List::stream)
                     .forEach(part -> byName.put(name(part).orElseThrow(), part));
         }

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.BatchFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
@@ -75,11 +76,15 @@ record BatchEndpoint<S>(
         service.callAll(feature, verb.submit(), reads, onReplies);
     }
 
+    Optional<BatchFeature.KeyBinding<S>> keyBinding() {
+        return feature instanceof BatchFeature<S> batches ? batches.keyBinding() : Optional.empty();
+    }
+
     /** The command that binds the key of a batch to its items, once they are read; empty if it needs none. */
     Optional<Verb.Intent<S>> binding(BatchContext context) {
         return context.key()
                 .flatMap(key -> key.items()
-                        .flatMap(items -> feature.keyBinding()
+                        .flatMap(items -> keyBinding()
                                 .map(binding -> binding.bind(context.caller().tenant(), key.text(), items))));
     }
 

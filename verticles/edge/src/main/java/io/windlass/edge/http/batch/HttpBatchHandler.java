@@ -68,7 +68,7 @@ public record HttpBatchHandler<S>(
         }
         boolean isLines = MediaTypes.isLines(request);
         // The first lines are decided before the others are known.
-        boolean isWithheld = isLines && batch.feature().keyBinding().isPresent();
+        boolean isWithheld = isLines && batch.keyBinding().isPresent();
         BatchContext context = BatchContext.of(entry.caller(), path, permission)
                 .keyed(Objects.requireNonNullElse(request.getHeader("Idempotency-Key"), ""), isWithheld);
         if (!isLines) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PageFeature;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -101,7 +102,7 @@ public final class OpenApi {
             String method = operation.endpoint().method().name().toLowerCase(Locale.ROOT);
             path.set(method, operation.describe());
         }
-        feature.pages().forEach(page -> add(DescribedPath.of(feature, page)));
+        PageFeature.pagesOf(feature).forEach(page -> add(DescribedPath.of(feature, page)));
         sentences.own(feature.name(), feature);
         sentences.belong(root.withObjectProperty("components").withObjectProperty("schemas"), feature);
     }

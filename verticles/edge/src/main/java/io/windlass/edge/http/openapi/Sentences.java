@@ -2,6 +2,7 @@ package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ final class Sentences {
 
     /** Assigns the schema or tag {@code name} to {@code feature}, unless it has an owner. */
     void own(String name, Feature<?> feature) {
-        byName.putIfAbsent(name, feature.glossary());
+        byName.putIfAbsent(name, feature instanceof DocumentedFeature<?> own ? own.glossary() : Glossary.EMPTY);
     }
 
     /** Completes the whole document. */

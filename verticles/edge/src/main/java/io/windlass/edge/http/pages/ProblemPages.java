@@ -6,6 +6,7 @@ import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import java.util.ArrayList;
@@ -48,7 +49,9 @@ public final class ProblemPages implements HttpHandler {
     public static List<ProblemKind> kinds(Feature<?> feature) {
         List<ProblemKind> kinds = new ArrayList<>();
         feature.rejections().forEach(rejection -> kinds.add(ProblemKind.of(rejection)));
-        feature.malformedCodes().forEach(code -> kinds.add(ProblemKind.ofMalformed(code)));
+        if (feature instanceof DocumentedFeature<?> own) {
+            own.malformedCodes().forEach(code -> kinds.add(ProblemKind.ofMalformed(code)));
+        }
         for (Endpoint<?> endpoint : feature.endpoints()) {
             for (Field<?> field : endpoint.fields()) {
                 kinds.add(ProblemKind.ofMalformed(field.missingCode()));

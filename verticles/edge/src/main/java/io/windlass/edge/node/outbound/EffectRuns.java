@@ -7,6 +7,7 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
+import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Partition;
@@ -34,7 +35,10 @@ public final class EffectRuns {
                 wakeups -> partition.settings().features().forEach(feature -> serve(partition, feature, wakeups)));
     }
 
-    private <S> void serve(PartitionVerticle partition, Feature<S> feature, Wakeups wakeups) {
+    private <S> void serve(PartitionVerticle partition, Feature<S> any, Wakeups wakeups) {
+        if (!(any instanceof EffectFeature<S> feature)) {
+            return;
+        }
         Outside onThisLoop = (call, onResult) -> context.runOnContext(nothing -> send(call, onResult));
         wakeups.add(feature, PERIOD_NANOS, new Wakeups.Task() {
             private EffectRun<S> effects;

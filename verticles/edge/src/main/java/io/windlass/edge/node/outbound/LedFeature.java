@@ -5,7 +5,7 @@ import io.windlass.edge.node.hosting.PartitionTask;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Effect;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A feature in a partition. It has no due effects once another node leads. */
-record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Supplier<Deadlines> deadlines)
+record LedFeature<S>(PartitionVerticle partition, EffectFeature<S> feature, Supplier<Deadlines> deadlines)
         implements EffectRun.Sender<S> {
     private static final Answer NOTHING = Answer.done();
 

@@ -6,6 +6,7 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.BatchFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
@@ -51,7 +52,10 @@ record BatchRun<S>(Feature<S> feature, HostedGroup group, Forwarding forwarding)
             return;
         }
         Map<Integer, Reply> refused = new HashMap<>();
-        Plan<S> plan = feature.beforeBatch(
+        if (!(feature instanceof BatchFeature<S> batches)) {
+            throw new Invariant("the items of a batch have plans, and their feature runs none");
+        }
+        Plan<S> plan = batches.beforeBatch(
                 planned,
                 group.partitions().get(0).settings().number(),
                 (answer, item) -> refused.put(item, Reply.of(answer)));

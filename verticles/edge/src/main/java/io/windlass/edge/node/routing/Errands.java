@@ -3,7 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Partition;
@@ -18,19 +18,20 @@ final class Errands<S> implements Wakeups.Task {
     private static final long PERIOD_NANOS = 100_000_000;
 
     private final NodeService service;
-    private final Feature<S> feature;
+    private final ErrandFeature<S> feature;
     private boolean isCarrying;
 
-    private Errands(NodeService service, Feature<S> feature) {
+    private Errands(NodeService service, ErrandFeature<S> feature) {
         this.service = service;
         this.feature = feature;
     }
 
     static void serve(PartitionVerticle partition, NodeService service) {
-        partition.schedule(wakeups -> partition
-                .settings()
-                .features()
-                .forEach(feature -> wakeups.add(feature, PERIOD_NANOS, new Errands<>(service, feature))));
+        partition.schedule(wakeups -> partition.settings().features().forEach(feature -> {
+            if (feature instanceof ErrandFeature<?> sender) {
+                wakeups.add(sender, PERIOD_NANOS, new Errands<>(service, sender));
+            }
+        }));
     }
 
     @Override

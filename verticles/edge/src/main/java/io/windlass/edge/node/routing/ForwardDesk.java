@@ -9,6 +9,7 @@ import io.windlass.edge.node.hosting.Mailbox;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.rule.Command;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,7 @@ record ForwardDesk(
         int tenant = source.u32();
         Packed.Caller caller = new Packed.Caller(tenant, source.u8() != 0);
         byte[] bytes = source.raw(source.remaining());
-        Optional<Packed<S>> packed = feature.packed().stream()
+        Optional<Packed<S>> packed = PackedFeature.packedOf(feature).stream()
                 .filter(kind -> kind.number() == number)
                 .findFirst()
                 .flatMap(kind -> kind.opener().open(caller, bytes));

@@ -17,6 +17,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.RunService;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.partition.Watch;
+import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -159,7 +160,7 @@ public final class NodeService implements Service, RunService {
      */
     public void align(Feature<?> feature, Consumer<Boolean> done) {
         relays.whenHosted(feature.group(), () -> {
-            if (writes(feature.firstFormat())) {
+            if (writes(MessageType.firstFormat(feature.events()))) {
                 SharedChanges.align(feature, groups.of(feature), forwarding, questions, done);
             } else {
                 // It has no changes yet, and an older node cannot read a question about it.
@@ -383,7 +384,7 @@ public final class NodeService implements Service, RunService {
             return false;
         }
         // Creating a group needs every node, and an older one may not know the group.
-        if (forwarding.peers().lacks(feature.firstFormat())) {
+        if (forwarding.peers().lacks(MessageType.firstFormat(feature.events()))) {
             callers.home().put(() -> refusal.accept(NodeReplies.tooNew()));
             return true;
         }

@@ -4,6 +4,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SignalFeature;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.DeskLines;
 import io.windlass.kernel.signal.OpenDesk;
@@ -54,7 +55,7 @@ public final class DeskRun implements OpenDesk {
         this.feature = feature;
         this.routes = routes;
         this.loop = ContextInternal.current().unwrap();
-        Signals<?> signals = feature.signals().orElseThrow();
+        Signals<?> signals = ((SignalFeature<?>) feature).signals();
         this.lines = new DeskLines(partitions.size(), 1, this::send, out -> signals.desk(partitions.size(), out));
         loop.owner().setPeriodic(TURN_MILLIS, turn -> {
             attempt(this::turn);

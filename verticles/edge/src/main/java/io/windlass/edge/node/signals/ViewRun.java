@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SignalFeature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.signal.DeskAddress;
@@ -70,7 +71,7 @@ final class ViewRun<S> {
     private Open begin(Partition partition) {
         Vertx vertx = Vertx.currentContext().owner();
         ViewLines lines = new ViewLines(
-                feature.signals().orElseThrow().view(partition.committed(feature), index, partitions), sender);
+                ((SignalFeature<S>) feature).signals().view(partition.committed(feature), index, partitions), sender);
         long timer = vertx.setPeriodic(TURN_MILLIS, turn -> turn());
         Open begun = new Open(partition, lines, vertx, timer);
         open = Optional.of(begun);

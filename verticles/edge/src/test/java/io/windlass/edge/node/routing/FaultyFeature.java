@@ -7,7 +7,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Throws where a request says, in the code that a feature has on the way of a request. */
-final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
+final class FaultyFeature implements RespFeature<FaultyFeature.Nothing> {
     static final int TELL = 901;
     static final int ASK = 902;
 

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition.events;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.feature.FastReplayFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.BusinessEvent;
@@ -46,19 +47,26 @@ public final class EventCodec {
     private int end;
 
     /** An event type of a feature of this partition. */
-    private record Known<S>(Hosted<S> hosted, MessageType<Event<S>> type) {
+    private record Known<S>(Hosted<S> hosted, MessageType<Event<S>> type, Optional<FastReplayFeature<S>> fast) {
+        Known(Hosted<S> hosted, MessageType<Event<S>> type) {
+            this(
+                    hosted,
+                    type,
+                    hosted.feature() instanceof FastReplayFeature<S> own ? Optional.of(own) : Optional.empty());
+        }
+
         Found<S> read(Source source) {
             Event<S> event = type.read(source);
             return new Found<>(hosted, type.name(), event, event);
         }
 
         int shownType(Source body) {
-            return hosted.feature().shownType(type, body);
+            return fast.isEmpty() ? type.number() : fast.get().shownType(type, body);
         }
 
         /** Applies the next event if its feature can do so without decoding it. */
         boolean replay(Source body, Moment moment) {
-            return hosted.feature().replay(type, body, hosted.committed(), moment);
+            return fast.isPresent() && fast.get().replay(type, body, hosted.committed(), moment);
         }
 
         boolean isOf(int number, int version) {
@@ -66,7 +74,7 @@ public final class EventCodec {
         }
 
         long touch(Source body, boolean behind) {
-            return hosted.feature().touch(type, body, hosted.committed(), behind);
+            return fast.isEmpty() ? 0 : fast.get().touch(type, body, hosted.committed(), behind);
         }
     }
 

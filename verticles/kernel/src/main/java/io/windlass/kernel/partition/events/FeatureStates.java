@@ -4,6 +4,9 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
+import io.windlass.kernel.feature.FinalFileFeature;
+import io.windlass.kernel.feature.LogReadingFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.SplitState;
@@ -26,6 +29,8 @@ public final class FeatureStates {
     private final Map<Feature<?>, Hosted<?>> byFeature = new HashMap<>();
     private final Map<Feature<?>, Long> published = new HashMap<>();
     private final List<Hosted<?>> all = new ArrayList<>();
+    private final List<SharingFeature<?>> sharing = new ArrayList<>();
+    private final List<FinalFileFeature<?>> reporting = new ArrayList<>();
     private final Optional<Hosted<Formats>> formats;
     private final Tables tables;
 
@@ -37,7 +42,13 @@ public final class FeatureStates {
             Hosted<?> hosted = Hosted.of(feature, tables);
             all.add(hosted);
             byFeature.put(feature, hosted);
-            published.put(feature, 0L);
+            if (feature instanceof SharingFeature<?> one) {
+                sharing.add(one);
+                published.put(one, 0L);
+            }
+            if (feature instanceof FinalFileFeature<?> one) {
+                reporting.add(one);
+            }
         }
         this.formats = features.contains(FormatFeature.ONLY) ? Optional.of(of(FormatFeature.ONLY)) : Optional.empty();
         formats.ifPresent(hosted -> {
@@ -82,7 +93,7 @@ public final class FeatureStates {
      */
     public void publish(int partition, PartitionObserver observer) {
         if (isDivided(partition)) {
-            all.forEach(hosted -> publish(hosted, observer));
+            sharing.forEach(feature -> publish(feature, observer));
         }
         int format =
                 formats.isEmpty() ? Formats.FIRST : formats.get().committed().inUse();
@@ -93,24 +104,24 @@ public final class FeatureStates {
 
     /** The first final file whose sequence is greater than {@code after}. */
     public Optional<FinalFile> finalFile(long after) {
-        return all.stream()
-                .flatMap(hosted -> finalFile(hosted, after).stream())
+        return reporting.stream()
+                .flatMap(feature -> finalFile(feature, after).stream())
                 .min(Comparator.comparingLong(FinalFile::sequence));
     }
 
     /** The feature that says which events stay in the log; empty if they expire by age. */
     public Optional<Hosted<?>> keeper() {
         return all.stream()
-                .filter(hosted -> hosted.feature().neededEvents().isPresent())
+                .filter(hosted -> hosted.feature() instanceof LogReadingFeature)
                 .findFirst();
     }
 
-    private static <S> Optional<FinalFile> finalFile(Hosted<S> hosted, long after) {
-        return hosted.feature().finalFile(hosted.committed(), after);
+    private <S> Optional<FinalFile> finalFile(FinalFileFeature<S> feature, long after) {
+        return feature.finalFile(of(feature).committed(), after);
     }
 
-    private <S> void publish(Hosted<S> hosted, PartitionObserver observer) {
-        Feature<S> feature = hosted.feature();
+    private <S> void publish(SharingFeature<S> feature, PartitionObserver observer) {
+        Hosted<S> hosted = of(feature);
         long number = feature.sharedNumber(hosted.committed());
         if (published.put(feature, number) != number) {
             SharedTable table = feature.shared(hosted.committed());

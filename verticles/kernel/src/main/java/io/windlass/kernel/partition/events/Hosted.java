@@ -1,6 +1,8 @@
 package io.windlass.kernel.partition.events;
 
+import io.windlass.kernel.feature.CommittedViewFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.query.LoggedEvents.Logged;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -25,7 +27,10 @@ public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier
         BitSet used = new BitSet();
         S committed = feature.state(tables.committed(used));
         return new Hosted<>(
-                feature, feature.decidedState(tables.decided(), committed), committed, () -> tables.version(used));
+                feature,
+                CommittedViewFeature.decidedStateOf(feature, tables.decided(), committed),
+                committed,
+                () -> tables.version(used));
     }
 
     /** Casts a decoded event to this feature's type; empty if it belongs to another feature. */
@@ -41,15 +46,15 @@ public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier
     }
 
     boolean isDrained(TableSource source) {
-        return feature.division().isDrained(committed, source);
+        return SplittableFeature.divisionOf(feature).isDrained(committed, source);
     }
 
     void divide(TableSource source, Fork fork) {
-        feature.division().apply(committed, source, fork);
+        SplittableFeature.divisionOf(feature).apply(committed, source, fork);
     }
 
     Optional<String> obstacleToSplit() {
-        Division<S> division = feature.division();
+        Division<S> division = SplittableFeature.divisionOf(feature);
         return division.missing(feature.tables()).isEmpty()
                 ? division.obstacle(committed)
                 : Optional.of("the tables of " + feature.name() + " cannot split");

@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition.upkeep;
 
 import io.windlass.kernel.archive.Archive;
+import io.windlass.kernel.feature.LogReadingFeature;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogReader;
@@ -147,7 +148,7 @@ final class LogThinning<S> {
             long most = LogKeeping.startMax(world, parts.snapshots, parts.log);
             long began = world.clock().monotonicNanos();
             NeededEvents<S> needed =
-                    keeper.feature().neededEvents().orElseThrow().in(cut);
+                    ((LogReadingFeature<S>) keeper.feature()).neededEvents().in(cut);
             Optional<Thinning.Step> step = thinning.plan(segments, needed, new Thinning.Bounds(most, lacked));
             pass = rows.pass(cut, needed);
             surveyNanos = world.clock().monotonicNanos() - began;

@@ -31,13 +31,13 @@ final class Abroad {
         int turn = run.log().size();
         LongSummaryStatistics stated = new LongSummaryStatistics();
         Deadlines deadlines = new Deadlines(now, stated);
-        List<Command<S>> commands = new ArrayList<>(feature.due(committed, deadlines));
-        for (var maker : feature.dueFromLog(committed, deadlines)) {
+        List<Command<S>> commands = new ArrayList<>(OptionalParts.due(feature, committed, deadlines));
+        for (var maker : OptionalParts.dueFromLog(feature, committed, deadlines)) {
             commands.add(maker.make(new ReadLog<>(run, run.log().get(turn - 1).moment())));
         }
         Set<String> ids = new HashSet<>();
         int next = turn;
-        for (Effect<S> effect : feature.effects(committed, deadlines)) {
+        for (Effect<S> effect : OptionalParts.effects(feature, committed, deadlines)) {
             if (!ids.add(effect.id())) {
                 throw new AssertionError("two effects have the id " + effect.id());
             }
@@ -55,9 +55,9 @@ final class Abroad {
     /** The leader sleeps until the first deadline, so nothing may become due before it. */
     private static <S> void requireIdle(Feature<S> feature, S committed, long untilNanos) {
         Deadlines then = Deadlines.at(untilNanos);
-        List<Object> due = new ArrayList<>(feature.due(committed, then));
-        due.addAll(feature.dueFromLog(committed, then));
-        due.addAll(feature.effects(committed, then));
+        List<Object> due = new ArrayList<>(OptionalParts.due(feature, committed, then));
+        due.addAll(OptionalParts.dueFromLog(feature, committed, then));
+        due.addAll(OptionalParts.effects(feature, committed, then));
         if (!due.isEmpty()) {
             throw new AssertionError("due without a deadline: " + due);
         }

@@ -2,6 +2,7 @@ package io.windlass.kernel.feature.contract;
 
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.BrokerFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Broker;
@@ -26,7 +27,9 @@ final class BrokerContract {
     private BrokerContract() {}
 
     static <S> void step(Feature<S> feature, LiveRun<S> live, Random random) {
-        feature.broker(new NoTables()).ifPresent(broker -> step(broker, live, random));
+        if (feature instanceof BrokerFeature<S> own) {
+            step(own.broker(new NoTables()), live, random);
+        }
     }
 
     private static <S> void step(Broker<S> broker, LiveRun<S> live, Random random) {

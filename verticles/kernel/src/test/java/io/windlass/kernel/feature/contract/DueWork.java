@@ -20,7 +20,7 @@ public record DueWork<S>(LiveRun<S> run) {
 
     /** The job that is due now, if any. */
     public Optional<LogJob<S>> dueJob() {
-        return run.feature().dueJob(committed(), Deadlines.at(run.time));
+        return OptionalParts.dueJob(run.feature(), committed(), Deadlines.at(run.time));
     }
 
     /**

@@ -9,7 +9,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.FastReplayFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.Command;
@@ -245,7 +247,7 @@ public final class FeatureContract {
     /** The cases of packed commands that {@code runs} runs never produced. */
     public static <S> Set<String> packedNotMet(Feature<S> feature, int runs, int steps) {
         Set<String> missing = new TreeSet<>();
-        feature.packed().forEach(kind -> missing.addAll(PackedContract.cases(kind)));
+        PackedFeature.packedOf(feature).forEach(kind -> missing.addAll(PackedContract.cases(kind)));
         for (long seed = 1; seed <= runs && !missing.isEmpty(); seed++) {
             missing.removeAll(coverage(feature, seed, steps).answers());
         }
@@ -341,7 +343,8 @@ public final class FeatureContract {
         touchAll(feature, live, state);
         for (LiveRun.Entry entry : live.log()) {
             MessageType<Event<S>> type = live.type(entry);
-            if (!feature.replay(type, new Source(entry.bytes()), state, entry.moment())) {
+            if (!(feature instanceof FastReplayFeature<S> fast
+                    && fast.replay(type, new Source(entry.bytes()), state, entry.moment()))) {
                 live.event(entry).evolve(state, entry.moment());
             }
         }
@@ -350,8 +353,10 @@ public final class FeatureContract {
 
     private static <S> void touchAll(Feature<S> feature, LiveRun<S> live, S state) {
         for (LiveRun.Entry entry : live.log()) {
-            feature.touch(live.type(entry), new Source(entry.bytes()), state, false);
-            feature.touch(live.type(entry), new Source(entry.bytes()), state, true);
+            if (feature instanceof FastReplayFeature<S> fast) {
+                fast.touch(live.type(entry), new Source(entry.bytes()), state, false);
+                fast.touch(live.type(entry), new Source(entry.bytes()), state, true);
+            }
         }
     }
 

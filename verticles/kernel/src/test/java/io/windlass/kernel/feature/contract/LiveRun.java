@@ -9,8 +9,11 @@ import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.CommittedViewFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.query.Finding;
@@ -94,8 +97,8 @@ public final class LiveRun<S> {
         this.aged = new Aged(tables.ageing());
         this.decided = feature.state(tables.decided());
         this.committed = feature.state(new ReadOnly(tables.committed()));
-        this.readOnly = feature.decidedState(new ReadOnly(tables.decided()), committed);
-        feature.genesis(decided).forEach(this::submit);
+        this.readOnly = CommittedViewFeature.decidedStateOf(feature, new ReadOnly(tables.decided()), committed);
+        GenesisFeature.genesisOf(feature, decided).forEach(this::submit);
         commitAll();
     }
 
@@ -116,12 +119,12 @@ public final class LiveRun<S> {
 
     /** The shared table that the edge would see. */
     public SharedTable shared() {
-        return feature.shared(committed);
+        return SharingFeature.sharedOf(feature, committed);
     }
 
     /** The commands that would bring another partition's shared tables up to date. */
     List<Command<S>> sharedChanges(long after) {
-        return feature.sharedChanges(committed, after);
+        return OptionalParts.sharedChanges(feature, committed, after);
     }
 
     /** An event as it is read back from the log. */
@@ -296,7 +299,7 @@ public final class LiveRun<S> {
     public void pass(long nanos) {
         time += nanos;
         read(() -> Abroad.commands(this, committed, time)).forEach(this::submit);
-        for (Errand<S> errand : feature.errands(committed)) {
+        for (Errand<S> errand : OptionalParts.errands(feature, committed)) {
             neighbour = neighbour.or(() -> Optional.of(new LiveRun<>(feature)));
             neighbour.get().submit(errand.command());
             submit(errand.then());

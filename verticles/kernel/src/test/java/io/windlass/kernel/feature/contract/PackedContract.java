@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.protocol.PackedKind;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class PackedContract<S> {
         this.live = live;
         this.names = requests.texts();
         this.random = new Random(seed);
-        feature.packed().forEach(kind -> kinds.add(new PackedGenerator<>(kind, live, random)));
+        PackedFeature.packedOf(feature).forEach(kind -> kinds.add(new PackedGenerator<>(kind, live, random)));
     }
 
     /** The cases that a run must cover for a kind of packed command. */

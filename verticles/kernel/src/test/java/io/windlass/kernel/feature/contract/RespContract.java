@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.protocol.RespBatch;
@@ -22,10 +23,10 @@ final class RespContract {
 
     /** Runs one of the examples, if there are any. */
     static <S> void step(Feature<S> feature, LiveRun<S> live, Random random) {
-        if (feature.respCommands().isEmpty()) {
+        if (!(feature instanceof RespFeature<S> resp)) {
             return;
         }
-        RespCommand<S> command = any(feature.respCommands(), random);
+        RespCommand<S> command = any(resp.respCommands(), random);
         String example = command.examples().isEmpty() ? "" : any(command.examples(), random);
         List<String> words = example.isEmpty() ? List.of() : List.of(example.split(" "));
         Read<Verb.Demand<S>> read = command.read(0, words);
@@ -41,7 +42,7 @@ final class RespContract {
         Answer answer = live.serve(
                 isBatched
                         ? new Verb.Planned<>(
-                                feature.respPlanner().orElseThrow().serve(new NoTables(), batch, true, served))
+                                resp.respPlanner().orElseThrow().serve(new NoTables(), batch, true, served))
                         : good.value());
         served.values().forEach(one -> JsonText.of(one.answer()));
         JsonText.of(answer);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Fork;
@@ -25,11 +26,11 @@ public final class SplitRuns {
     /** The children of a group in which nothing is in flight. */
     public static <S> CalledGroup<S> split(CalledGroup<S> group) {
         Feature<S> feature = group.feature();
-        assertEquals(List.of(), feature.division().missing(feature.tables()));
+        assertEquals(List.of(), SplittableFeature.divisionOf(feature).missing(feature.tables()));
         List<LiveRun<S>> children = new ArrayList<>();
         for (LiveRun<S> parent : group.partitions()) {
             TableSource rows = parent.tables().committed();
-            assertTrue(feature.division().isDrained(feature.state(rows), rows));
+            assertTrue(SplittableFeature.divisionOf(feature).isDrained(feature.state(rows), rows));
             addForeign(parent);
             Moment last = parent.log().get(parent.log().size() - 1).moment();
             Lineage.descendants(last.partition(), Lineage.generation(last.partition()) + 1)
@@ -77,7 +78,7 @@ public final class SplitRuns {
 
     private static <S> void divide(Feature<S> feature, S state, Tables tables, Fork fork) {
         new Forks(tables.committed()).add(fork);
-        feature.division().apply(state, tables.committed(), fork);
+        SplittableFeature.divisionOf(feature).apply(state, tables.committed(), fork);
         tables.settled();
     }
 

@@ -11,7 +11,7 @@ import static io.windlass.kernel.record.RecordEndpoint.put;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -22,7 +22,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
 /** Rooms of hotels and their reservations. */
-public final class RoomsFeature implements Feature<Rooms> {
+public final class RoomsFeature implements ScheduledFeature<Rooms> {
     private static final int DUE_MAX = 1_000;
     private static final String ROOM = "/v1/hotels/{hotel_id}/rooms/{room_type}";
     private static final String RESERVATIONS = "/v1/hotels/{hotel_id}/reservations";

@@ -11,7 +11,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Served;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The part of the leaderboards' feature that serves the Redis port. */
-public interface RedisPort extends Feature<Leaderboards>, RespBatch.Planner<Leaderboards> {
+public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<Leaderboards> {
     @Override
     default Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards decided, Moment moment) {
         return KeyCommand.decide(command, decided, moment);

@@ -10,6 +10,7 @@ import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.Optional;
@@ -57,8 +58,8 @@ class SellersTest {
                 IntStream.range(0, 50).mapToObj(i -> "o".repeat(250) + i).toArray(String[]::new);
         shop.open("p-1", orders);
         shop.call("POST /v1/payments/{payment_id}/cancel", "payment_id", "p-1");
-        Announcement news =
-                (Announcement) shop.feature().effects(shop.committed(), Deadlines.at(Long.MAX_VALUE - 1)).stream()
+        Announcement news = (Announcement)
+                OptionalParts.effects(shop.feature(), shop.committed(), Deadlines.at(Long.MAX_VALUE - 1)).stream()
                         .findFirst()
                         .orElseThrow()
                         .call();

@@ -21,6 +21,7 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +131,7 @@ class StripePaymentsTest {
     }
 
     private Effect<Payments> refund(long nowNanos) {
-        return shop.feature().effects(shop.committed(), Deadlines.at(nowNanos)).stream()
+        return OptionalParts.effects(shop.feature(), shop.committed(), Deadlines.at(nowNanos)).stream()
                 .filter(one -> one.id().startsWith("refund"))
                 .findFirst()
                 .orElseThrow();

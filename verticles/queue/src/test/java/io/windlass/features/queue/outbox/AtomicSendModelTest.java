@@ -19,6 +19,7 @@ import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
@@ -183,8 +184,7 @@ class AtomicSendModelTest {
         user.pass(Duration.ofSeconds(5));
         List<Errand<Topics>> errands = new ArrayList<>();
         for (LiveRun<Topics> log : user.queue.partitions()) {
-            log.ask((rows, now) ->
-                    Lookup.done(errands::addAll, user.queue.feature().errands(rows)));
+            log.ask((rows, now) -> Lookup.done(errands::addAll, OptionalParts.errands(user.queue.feature(), rows)));
         }
         for (Errand<Topics> errand : errands) {
             Verb.Intent<Topics> intent = new Verb.Intent<>(errand.to(), errand.command());

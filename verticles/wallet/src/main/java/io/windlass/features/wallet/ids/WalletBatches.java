@@ -8,14 +8,14 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.feature.BatchPlans;
+import io.windlass.kernel.feature.BatchFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /** Claims the ids of a batch together, in place of one claim for each item. */
-public interface WalletBatches extends BatchPlans<Wallets> {
+public interface WalletBatches extends BatchFeature<Wallets> {
     @Override
     default Plan<Wallets> beforeBatch(
             Map<Integer, Verb.Intent<Wallets>> intents, int first, ObjIntConsumer<Answer> onRefused) {
