@@ -17,6 +17,7 @@ import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.field.Field;
 import io.windlass.server.config.GroupCounts;
 import io.windlass.server.config.NodeConfig;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -66,7 +67,9 @@ class AuthorizationMatrixTest {
             for (String tenant : List.of(OWN, OTHER)) {
                 KeySecret secret = KeySecret.draw(random);
                 keys.put(tenant + scopes, secret);
-                lines.add(secret.key(tenant, words(scopes)).orElseThrow().line());
+                lines.add(secret.key(tenant, words(scopes), Systems.IN_GRANTS)
+                        .orElseThrow()
+                        .line());
             }
         }
         Settings settings = new Settings(Map.of(

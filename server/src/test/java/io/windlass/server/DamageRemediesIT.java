@@ -9,6 +9,7 @@ import io.windlass.edge.disk.FileView;
 import io.windlass.kernel.log.CommitHint;
 import io.windlass.kernel.placement.PlacementFile;
 import io.windlass.server.cli.VerbRun;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -33,7 +34,9 @@ class DamageRemediesIT {
     private static final String SEGMENT = "partitions/1/00000000000000000001.log";
     private static final KeySecret OWNER = KeySecret.draw(new SecureRandom());
     private static final String KEYS = "http.keys="
-            + OWNER.key("0", "read+write+score+operate").orElseThrow().line();
+            + OWNER.key("0", "read+write+score+operate", Systems.IN_GRANTS)
+                    .orElseThrow()
+                    .line();
     private static final String FIRST = "the-first";
 
     @TempDir

@@ -11,6 +11,7 @@ import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.Replicas;
 import io.windlass.server.systems.Features;
 import java.util.List;
@@ -277,6 +278,17 @@ class FeatureContractTest {
                                         .equals(route.replaceAll("[?].*", ""))),
                         route);
             }
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> grantsNameEverySystemAsItDeclares() {
+        return forEach(Features.all(), feature -> {
+            String system = feature.access().system();
+            assertTrue(Systems.IN_GRANTS.names().contains(system));
+            assertEquals(
+                    !feature.access().names().isEmpty(),
+                    Systems.IN_GRANTS.prefixed().contains(system));
         });
     }
 

@@ -2,6 +2,7 @@ package io.windlass.server.admin;
 
 import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.settings.SettingsException;
 import java.io.PrintStream;
 import java.security.SecureRandom;
@@ -38,7 +39,7 @@ public record NewKey(String secret, String line) {
 
     static NewKey draw(String tenant, String grants) {
         KeySecret secret = KeySecret.draw(new SecureRandom());
-        ApiKey key = secret.key(tenant, grants).orElseThrow(() -> new SettingsException(USAGE));
+        ApiKey key = secret.key(tenant, grants, Systems.IN_GRANTS).orElseThrow(() -> new SettingsException(USAGE));
         return new NewKey(secret.text(), key.line());
     }
 

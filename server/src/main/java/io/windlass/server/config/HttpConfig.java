@@ -107,7 +107,7 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
         Set<String> ids = new HashSet<>();
         for (String line : settings.list(Setting.HTTP_KEYS)) {
             String place = "number " + (keys.size() + 1) + " of http.keys ";
-            ApiKey key = ApiKey.read(line)
+            ApiKey key = ApiKey.read(line, Systems.IN_GRANTS)
                     .orElseThrow(() -> new SettingsException(
                             place + "is not id:tenant:scopes:hash;" + " make one with --new-key"));
             if (!ids.add(key.id())) {

@@ -1,5 +1,7 @@
 package io.windlass.server.config;
 
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The systems that a node serves. Keys and webhooks belong to every node.
@@ -18,6 +21,13 @@ import java.util.Set;
 public record Systems(Set<Name> on) {
     /** Every system. */
     public static final Systems ALL = new Systems(EnumSet.allOf(Name.class));
+
+    /** The systems in grants, on or off. The settings have keys, and are read before any feature is loaded. */
+    public static final GrantSystems IN_GRANTS = new GrantSystems(
+            Stream.concat(ALL.words().stream(), Stream.of("alerts", "webhooks", "users", Grant.KEYS))
+                    .toList(),
+            List.of("wallet", "hotel", "leaderboards", "queue"),
+            "metrics:read");
 
     /** A system that can be switched off; its word is the one that grants use. */
     public enum Name {

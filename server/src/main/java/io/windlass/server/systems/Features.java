@@ -18,7 +18,10 @@ import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
+import io.windlass.server.config.Systems;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,13 +42,17 @@ public final class Features {
 
     /** All features, wired to the given dependencies. */
     public static List<Feature<?>> with(SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
-        PublishingFeature<?> wallet = new WalletFeature();
         PublishingFeature<?> hotel = new HotelFeature(payments);
         PublishingFeature<?> payment = new PaymentFeature(payments);
         PublishingFeature<?> alerts = new AlertsFeature();
         PublishingFeature<?> leaderboard = new LeaderboardFeature(sets);
-        var ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
-                .flatMap(feature -> feature.webhookEvents().stream())
+        Map<String, String> announcers = new LinkedHashMap<>();
+        for (PublishingFeature<?> feature : List.of(hotel, leaderboard, payment, alerts)) {
+            feature.webhookEvents()
+                    .forEach(name -> announcers.put(name, feature.access().system()));
+        }
+        PublishingFeature<?> wallet = new WalletFeature(announcers);
+        var ownEvents = Stream.concat(wallet.webhookEvents().stream(), announcers.keySet().stream())
                 .collect(Collectors.toSet());
         return List.of(
                 wallet,
@@ -54,10 +61,10 @@ public final class Features {
                 friends,
                 new PlacesFeature(),
                 new QueueFeature(new RecordUnpacker()),
-                new WebhooksFeature(payments.entropy(), ownEvents),
+                new WebhooksFeature(payments.entropy(), ownEvents, announcers.keySet()),
                 payment,
                 alerts,
-                new KeysFeature(() -> draw(payments.entropy())),
+                new KeysFeature(() -> draw(payments.entropy()), Systems.IN_GRANTS),
                 new UsersFeature());
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.server.Verbs;
 import io.windlass.server.cli.Terminal;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.ByteArrayOutputStream;
@@ -87,7 +88,9 @@ class DemoIT {
     @Test
     void aNodeWithKeysTakesTheTransfersOnlyWithOne() throws IOException {
         KeySecret secret = KeySecret.draw(new Random(1));
-        String line = secret.key("7", "read+write+operate").orElseThrow().line();
+        String line = secret.key("7", "read+write+operate", Systems.IN_GRANTS)
+                .orElseThrow()
+                .line();
         String file = Files.writeString(directory.resolve("a.csv"), "a,b,1.00,USD,1\n")
                 .toString();
         try (RunningServer node =

@@ -8,8 +8,9 @@ import io.windlass.edge.request.ProblemKind;
 import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.OptionalParts;
+import io.windlass.kernel.field.Field;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import io.windlass.server.it.harness.ManualPages;
 import io.windlass.server.it.harness.Project;
 import io.windlass.server.systems.Features;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -65,12 +67,16 @@ class ReferencesTest {
 
     @Test
     void theStreamKnowsEveryAnnouncedEvent() {
-        assertEquals(
-                Features.all().stream()
-                        .filter(one -> OptionalParts.businessEvents(one).isEmpty())
-                        .flatMap(one -> OptionalParts.webhookEvents(one).stream())
-                        .toList(),
-                AnnouncedEvents.NAMES);
+        Field<?> types = Features.all().stream()
+                .flatMap(one -> one.endpoints().stream())
+                .filter(one -> one.path().equals("/v1/events"))
+                .flatMap(one -> one.fields().stream())
+                .filter(one -> one.name().equals("types"))
+                .findFirst()
+                .orElseThrow();
+        Features.all().stream()
+                .flatMap(one -> OptionalParts.webhookEvents(one).stream())
+                .forEach(name -> assertEquals(Read.good(Optional.of(name)), types.read(name)));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -74,8 +75,10 @@ public final class ProductionCluster implements AutoCloseable {
                 .map(one -> one + "=" + host(one) + ":" + peerPort)
                 .collect(Collectors.joining(","));
         String lines = IntStream.range(0, TENANTS)
-                .mapToObj(
-                        one -> keys.get(one).key("" + one, SCOPES).orElseThrow().line())
+                .mapToObj(one -> keys.get(one)
+                        .key("" + one, SCOPES, Systems.IN_GRANTS)
+                        .orElseThrow()
+                        .line())
                 .collect(Collectors.joining(","));
         return Launch.on(data)
                 .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=4")

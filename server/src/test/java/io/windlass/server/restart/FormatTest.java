@@ -24,7 +24,9 @@ class FormatTest {
     private final Remarks remarks = new Remarks();
     private final SimulatedDisk disk = new SimulatedDisk(() -> 0);
     private final Machine machine = new Machine(
-            disk, Limits.State.DEFAULT, List.of(new WebhooksFeature(() -> 1, Set.of()), remarks, FormatFeature.ONLY));
+            disk,
+            Limits.State.DEFAULT,
+            List.of(new WebhooksFeature(() -> 1, Set.of(), Set.of()), remarks, FormatFeature.ONLY));
 
     @Test
     void anEventOfANewFormatIsWrittenWhenThatIsRaised() {

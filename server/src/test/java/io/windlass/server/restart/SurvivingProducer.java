@@ -38,12 +38,11 @@ final class SurvivingProducer {
         this.queue = queue;
         this.name = name;
         this.broker = queue.broker(new SharedTable.Source() {
-                    @Override
-                    public <T extends SharedTable> T shared(Class<T> type) {
-                        return type.cast(queue.shared(group.rows(queue, 0)));
-                    }
-                })
-                .orElseThrow();
+            @Override
+            public <T extends SharedTable> T shared(Class<T> type) {
+                return type.cast(queue.shared(group.rows(queue, 0)));
+            }
+        });
     }
 
     void start() {

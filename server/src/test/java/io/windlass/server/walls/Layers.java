@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 final class Layers {
 
-    /** The features that may depend on another one, as {@code hotel -> wallet}. */
-    static final Set<String> FEATURE_EDGES = Set.of("hotel -> wallet", "hotel -> payment", "payment -> wallet");
+    /** The features that share the module {@code platform}, so that Maven cannot keep them apart. */
+    private static final Set<String> PLATFORM = Set.of("keys", "users", "webhooks");
 
     /** The packages and types below the root of a system that other code may name. */
     private static final Set<String> EXPORTED = Set.of(
@@ -67,10 +67,10 @@ final class Layers {
                         "move what both need down, or let the lower one declare a port",
                         this::cycles),
                 Wall.perClass(
-                        "features know only the features listed",
-                        "a command on a channel, or a line in Layers.FEATURE_EDGES with a reason",
-                        Code.in(root + ".features"),
-                        this::unlistedFeatures),
+                        "keys, users and webhooks know no other feature",
+                        "declare a port in kernel and let server join the two",
+                        type -> PLATFORM.contains(feature(type)),
+                        this::otherFeatures),
                 Wall.perClass(
                         "others name only the root of a system and what it exports",
                         "a method of its root package, or a line in Layers.EXPORTED with a reason",
@@ -105,10 +105,10 @@ final class Layers {
                 .stream();
     }
 
-    private Stream<String> unlistedFeatures(JavaClass type) {
+    private Stream<String> otherFeatures(JavaClass type) {
         String from = feature(type);
         return type.getDirectDependenciesFromSelf().stream()
-                .filter(d -> isUnlisted(from, feature(d.getTargetClass())))
+                .filter(d -> isOther(from, feature(d.getTargetClass())))
                 .map(d -> d.getDescription());
     }
 
@@ -132,8 +132,8 @@ final class Layers {
         return name.startsWith(root + ".") ? name.substring(root.length() + 1) : "";
     }
 
-    private static boolean isUnlisted(String from, String to) {
-        return !from.isEmpty() && !to.isEmpty() && !from.equals(to) && !FEATURE_EDGES.contains(from + " -> " + to);
+    private static boolean isOther(String from, String to) {
+        return !to.isEmpty() && !from.equals(to);
     }
 
     /** The feature a class belongs to; empty outside the features. */

@@ -45,6 +45,17 @@ class StyleIsGuardedTest {
     }
 
     @Test
+    void aSystemIsFoundInTheKernelsCodeOnly() {
+        Path kernel = Path.of("verticles").resolve(MAIN);
+        for (String member : List.of("int WALLET_AT;", "String a = \"queue\";", "String a = \"as metrics:read\";")) {
+            String text = "class A { " + member + " }";
+            assertBroken("the kernel names no system", kernel, text);
+            assertEquals(List.of(), broken(feature("hotel/A", text)));
+        }
+        assertEquals(List.of(), broken(new Source(kernel, "/** As in a hotel. */\nclass A { int queue; }")));
+    }
+
+    @Test
     void aNoteForLaterIsFound() {
         assertBroken("no notes to do something later", MAIN, "// " + "TO" + "DO: later");
     }

@@ -15,6 +15,13 @@ final class TextStyle {
     private static final Pattern WILDCARD = Pattern.compile("^import .*\\*;");
     private static final Pattern SLEEP = Pattern.compile("\\b(Thread|TimeUnit\\.\\w+)\\.sleep\\(");
 
+    /** Queue, places, metrics and alerts are also common words, so they count only as a whole text or in a grant. */
+    private static final Pattern SYSTEM =
+            Pattern.compile("(?i)wallet|hotel|payment|leaderboard|friend|\"(queue|places|metrics|alerts)\""
+                    + "|(queue|places|metrics|alerts):(read|write|operate)");
+
+    private static final Pattern COMMENT = Pattern.compile("\\s*(/?\\*|//)");
+
     private TextStyle() {}
 
     static List<Style> rules() {
@@ -36,7 +43,11 @@ final class TextStyle {
                         "one import for each name",
                         source -> source.places(line -> WILDCARD.matcher(line).find())),
                 Style.ofText(
-                        "tests do not sleep", "wait for the condition, or lend the test a clock", TextStyle::sleeps));
+                        "tests do not sleep", "wait for the condition, or lend the test a clock", TextStyle::sleeps),
+                Style.ofText(
+                        "the kernel names no system",
+                        "let the system declare the name, and the server pass it in",
+                        TextStyle::namedSystems));
     }
 
     private static Stream<String> length(Source source) {
@@ -51,6 +62,14 @@ final class TextStyle {
 
     private static boolean isImport(String line) {
         return line.startsWith("import ");
+    }
+
+    /** A comment may give a system as an example. */
+    private static Stream<String> namedSystems(Source source) {
+        return source.path().startsWith("verticles/kernel/src/main")
+                ? source.places(line -> !COMMENT.matcher(line).lookingAt()
+                        && SYSTEM.matcher(line).find())
+                : Stream.empty();
     }
 
     private static Stream<String> sleeps(Source source) {

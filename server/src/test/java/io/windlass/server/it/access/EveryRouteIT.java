@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.protocol.RespCommand;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Redis;
@@ -69,7 +69,9 @@ class EveryRouteIT {
         routes = DescribedRoute.of(node.owner().get("/openapi.json").json());
         for (String action : ACTIONS) {
             KEYS.put(action, node.key(2, action));
-            Grant.SYSTEMS.forEach(system -> KEYS.put(system + ":" + action, node.key(2, system + ":" + action)));
+            Systems.IN_GRANTS
+                    .names()
+                    .forEach(system -> KEYS.put(system + ":" + action, node.key(2, system + ":" + action)));
         }
         KEYS.put("score", node.key(2, "score"));
         deleted = node.key(2, "read", "write", "operate");
@@ -141,7 +143,7 @@ class EveryRouteIT {
     void aPrefixThatNoNameHasReachesNoRouteWithData() {
         Client key = node.key(
                 2,
-                Grant.PREFIXED.stream()
+                Systems.IN_GRANTS.prefixed().stream()
                         .flatMap(system -> ACTIONS.stream().map(action -> system + ":" + action + ":zz"))
                         .toArray(String[]::new));
 

@@ -3,6 +3,7 @@ package io.windlass.server.it.access;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -19,7 +20,9 @@ final class KeyedNode implements AutoCloseable {
     final RunningServer server;
 
     KeyedNode(Path data, UnaryOperator<Launch> change) throws IOException {
-        String line = ownerKey.key("0", "read+write+operate").orElseThrow().line();
+        String line = ownerKey.key("0", "read+write+operate", Systems.IN_GRANTS)
+                .orElseThrow()
+                .line();
         server = change.apply(Launch.on(data)
                         .with("http.keys=" + line)
                         .with("resp.port=" + redisPort)

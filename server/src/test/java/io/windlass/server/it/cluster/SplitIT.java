@@ -8,6 +8,7 @@ import io.windlass.edge.access.KeySecret;
 import io.windlass.server.PlacedNodes;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.config.GroupKind;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Splits;
@@ -106,7 +107,9 @@ class SplitIT {
     @Test
     void aKeyThatIsRevokedAfterASplitIsRefused() throws IOException {
         KeySecret secret = KeySecret.draw(new SecureRandom());
-        String line = secret.key("0", "read+write+operate").orElseThrow().line();
+        String line = secret.key("0", "read+write+operate", Systems.IN_GRANTS)
+                .orElseThrow()
+                .line();
         try (PlacedNodes nodes = new PlacedNodes(directory, 1, "http.keys=" + line)) {
             Client owner = new Client(nodes.client(1).base(), nodes.client(1).http(), secret.text());
             Got other = owner.post("/v1/keys", KEY).expect(201);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.ConsoleUser;
 import io.windlass.server.it.harness.Launch;
@@ -68,7 +69,9 @@ class BusinessConsoleIT {
         tiles.start();
         server = Launch.on(data)
                 .with("http.keys="
-                        + OWNER.key("0", "read+write+operate").orElseThrow().line())
+                        + OWNER.key("0", "read+write+operate", Systems.IN_GRANTS)
+                                .orElseThrow()
+                                .line())
                 .with("groups.money.partitions=2")
                 .with("console.tiles=" + tileOrigin() + "/{z}/{x}/{y}.svg")
                 .with("console.attribution=<b>Streets</b> & roads")

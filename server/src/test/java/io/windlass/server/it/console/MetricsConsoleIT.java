@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertx.core.json.JsonObject;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.ConsoleUser;
 import io.windlass.server.it.harness.Launch;
@@ -65,7 +66,9 @@ class MetricsConsoleIT {
 
     @BeforeAll
     static void start() throws IOException {
-        String line = OWNER.key("0", "read+write+operate").orElseThrow().line();
+        String line = OWNER.key("0", "read+write+operate", Systems.IN_GRANTS)
+                .orElseThrow()
+                .line();
         server = Launch.on(data).with("http.keys=" + line).startReady();
         owner = new Client(server.client().base(), server.client().http(), OWNER.text());
         user = new ConsoleUser(profile, owner.base());

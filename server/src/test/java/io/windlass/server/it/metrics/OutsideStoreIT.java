@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Launch;
@@ -96,8 +97,12 @@ class OutsideStoreIT {
         KeySecret second = KeySecret.draw(new SecureRandom());
         Launch launch = Launch.on(directory.resolve("node"))
                 .with("http.keys="
-                        + first.key("0", "read+write+operate").orElseThrow().line() + ","
-                        + second.key("7", "read+write+operate").orElseThrow().line());
+                        + first.key("0", "read+write+operate", Systems.IN_GRANTS)
+                                .orElseThrow()
+                                .line() + ","
+                        + second.key("7", "read+write+operate", Systems.IN_GRANTS)
+                                .orElseThrow()
+                                .line());
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             launch = launch.with(setting.getKey() + "=" + setting.getValue());
         }

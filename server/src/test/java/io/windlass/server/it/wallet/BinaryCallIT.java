@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.base.client.RawClient;
 import io.windlass.edge.access.KeySecret;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -158,7 +159,7 @@ class BinaryCallIT {
     }
 
     private static String line(KeySecret key, String tenant, String scopes) {
-        return key.key(tenant, scopes).orElseThrow().line();
+        return key.key(tenant, scopes, Systems.IN_GRANTS).orElseThrow().line();
     }
 
     private static void same(Got http, Answer call) {

@@ -44,7 +44,7 @@ public final class ScoreFrame extends PackedFrame {
         int at = next();
         words.putLong(at, idHigh);
         words.putLong(at + Long.BYTES, idLow);
-        words.putLong(at + ScoreLayout.LEADERBOARD_AT, leaderboard);
+        words.putLong(at + ScoreLayout.BOARD_AT, leaderboard);
         words.putLong(at + ScoreLayout.VALUE_AT, value);
         words.putLong(at + ScoreLayout.SUB_SCORE_AT, subScore);
         words.put(at + ScoreLayout.FLAGS_AT, (byte) flags);

@@ -1,6 +1,7 @@
 package io.windlass.edge.access;
 
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
@@ -26,14 +27,14 @@ public record ApiKey(Principal principal, KeyHash hash) {
      * Reads {@code id:tenant:grants:hash}, the grants joined by {@code +}; empty if the text is
      * something else.
      */
-    public static Optional<ApiKey> read(String line) {
+    public static Optional<ApiKey> read(String line, GrantSystems systems) {
         Matcher parts = LINE.matcher(line.strip());
         if (!parts.matches() || !KeySecret.isId(parts.group(1))) {
             return Optional.empty();
         }
         List<Grant> grants = new ArrayList<>();
         for (String word : parts.group(3).split("\\+", -1)) {
-            if (!(Grant.read("", word) instanceof Read.Good<Grant> good)) {
+            if (!(systems.read("", word) instanceof Read.Good<Grant> good)) {
                 return Optional.empty();
             }
             grants.add(good.value());

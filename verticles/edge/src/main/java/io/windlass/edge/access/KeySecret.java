@@ -1,5 +1,6 @@
 package io.windlass.edge.access;
 
+import io.windlass.kernel.endpoint.GrantSystems;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -53,8 +54,8 @@ public record KeySecret(String id, String secret) {
      * Returns the settings entry for this key; empty if {@code tenant} or {@code grants} is
      * invalid.
      */
-    public Optional<ApiKey> key(String tenant, String grants) {
-        return ApiKey.read(String.join(":", id, tenant, grants, hash().text()));
+    public Optional<ApiKey> key(String tenant, String grants, GrantSystems systems) {
+        return ApiKey.read(String.join(":", id, tenant, grants, hash().text()), systems);
     }
 
     /** The hash that verifies this key. */

@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -27,8 +28,8 @@ class CallersTest {
     private final KeySecret young = KeySecret.draw(random);
     private final Callers callers = new Callers(
             List.of(
-                    old.key("4294967295", "read").orElseThrow(),
-                    young.key("4294967295", "read+score").orElseThrow()),
+                    old.key("4294967295", "read", SampleGrants.SYSTEMS).orElseThrow(),
+                    young.key("4294967295", "read+score", SampleGrants.SYSTEMS).orElseThrow()),
             () -> Quota.UNLIMITED);
 
     @Test
@@ -79,29 +80,30 @@ class CallersTest {
 
     @Test
     void aKeyIsItsLineAndTheLineHasNoSecret() {
-        ApiKey key =
-                old.key("7", "read+write+score+operate+wallet:write:family:").orElseThrow();
-        assertEquals(Optional.of(key), ApiKey.read(key.line()));
+        ApiKey key = old.key("7", "read+write+score+operate+wallet:write:family:", SampleGrants.SYSTEMS)
+                .orElseThrow();
+        assertEquals(Optional.of(key), ApiKey.read(key.line(), SampleGrants.SYSTEMS));
         assertFalse(key.line().contains(old.secret()));
     }
 
     @Test
     void aLineThatIsWrongSomewhereIsNoKey() {
-        String[] parts = old.key("7", "read").orElseThrow().line().split(":", -1);
+        String[] parts =
+                old.key("7", "read", SampleGrants.SYSTEMS).orElseThrow().line().split(":", -1);
         String[] wrong = {"short", "-1", "read+reign", parts[3].substring(2)};
         for (int i = 0; i < parts.length; i++) {
             String[] broken = parts.clone();
             broken[i] = wrong[i];
-            assertEquals(Optional.empty(), ApiKey.read(String.join(":", broken)));
+            assertEquals(Optional.empty(), ApiKey.read(String.join(":", broken), SampleGrants.SYSTEMS));
             broken[i] = "";
-            assertEquals(Optional.empty(), ApiKey.read(String.join(":", broken)));
+            assertEquals(Optional.empty(), ApiKey.read(String.join(":", broken), SampleGrants.SYSTEMS));
         }
-        assertEquals(Optional.empty(), ApiKey.read("7:4294967296:read"));
+        assertEquals(Optional.empty(), ApiKey.read("7:4294967296:read", SampleGrants.SYSTEMS));
     }
 
     @Test
     void whatIsPrintedByAccidentHasNoSecret() {
-        String all = old + " " + old.key("7", "read") + " " + callers.ofKey("");
+        String all = old + " " + old.key("7", "read", SampleGrants.SYSTEMS) + " " + callers.ofKey("");
         assertFalse(all.contains(old.secret()));
         assertTrue(all.contains("(hash)"));
     }
@@ -112,8 +114,8 @@ class CallersTest {
         Caller narrowed = callers.ofKey(young.text()).orElseThrow();
 
         callers.configure(List.of(
-                old.key("4294967295", "read").orElseThrow(),
-                young.key("4294967295", "score").orElseThrow()));
+                old.key("4294967295", "read", SampleGrants.SYSTEMS).orElseThrow(),
+                young.key("4294967295", "score", SampleGrants.SYSTEMS).orElseThrow()));
 
         assertTrue(unchanged.isValid());
         assertFalse(narrowed.isValid());
@@ -125,7 +127,7 @@ class CallersTest {
         Callers open = new Callers(List.of(), () -> Quota.UNLIMITED);
         Caller anonymous = open.stranger();
 
-        open.configure(List.of(old.key("0", "read").orElseThrow()));
+        open.configure(List.of(old.key("0", "read", SampleGrants.SYSTEMS).orElseThrow()));
 
         assertFalse(anonymous.isValid());
         assertTrue(open.stranger().lacksKey());
@@ -133,10 +135,11 @@ class CallersTest {
 
     @Test
     void otherTenantsRunTheClusterOnlyWithoutAnOwnerOrUnderTheOldRule() {
-        ApiKey other = old.key("2", "operate").orElseThrow();
-        List<ApiKey> owned = List.of(other, young.key("0", "operate").orElseThrow());
-        List<ApiKey> unowned =
-                List.of(other, young.key("0", "keys:operate+read").orElseThrow());
+        ApiKey other = old.key("2", "operate", SampleGrants.SYSTEMS).orElseThrow();
+        List<ApiKey> owned =
+                List.of(other, young.key("0", "operate", SampleGrants.SYSTEMS).orElseThrow());
+        List<ApiKey> unowned = List.of(
+                other, young.key("0", "keys:operate+read", SampleGrants.SYSTEMS).orElseThrow());
 
         assertFalse(of(owned, false).mayRunCluster(other.principal()));
         assertTrue(of(owned, false).mayRunCluster(owned.get(1).principal()));

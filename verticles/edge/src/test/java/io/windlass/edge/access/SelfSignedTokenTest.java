@@ -3,6 +3,7 @@ package io.windlass.edge.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -50,7 +51,8 @@ class SelfSignedTokenTest {
     }
 
     private Optional<Caller> caller(String keyScopes, String claims, boolean isLegacy) {
-        Callers callers = CallersTest.of(List.of(key.key("1", keyScopes).orElseThrow()), isLegacy);
+        Callers callers = CallersTest.of(
+                List.of(key.key("1", keyScopes, SampleGrants.SYSTEMS).orElseThrow()), isLegacy);
         String signed = "page." + key.id() + "." + encode(claims.getBytes(StandardCharsets.UTF_8));
         return callers.ofToken(signed + "." + encode(key.hash().sign(signed)));
     }

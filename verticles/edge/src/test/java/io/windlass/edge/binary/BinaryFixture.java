@@ -17,6 +17,7 @@ import io.windlass.edge.listener.ConnectionBounds;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.edge.listener.TlsFiles;
+import io.windlass.kernel.endpoint.SampleGrants;
 import io.windlass.kernel.ports.MemoryPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -75,7 +76,8 @@ final class BinaryFixture implements AutoCloseable {
             Optional<TlsFiles> tls,
             Optional<LeaderMap> leaders) {
         List<ApiKey> keys = List.of(
-                writer.key("7", "write").orElseThrow(), reader.key("8", "read").orElseThrow());
+                writer.key("7", "write", SampleGrants.SYSTEMS).orElseThrow(),
+                reader.key("8", "read", SampleGrants.SYSTEMS).orElseThrow());
         BinarySettings settings = new BinarySettings(
                 new Address("127.0.0.1", 0), tls, 65_536, credit, new ConnectionBounds(100, 2), times);
         SharedBinary alone = SharedBinary.of(registry, new Callers(keys, quotas), connections, room, replies);

@@ -8,6 +8,7 @@ import io.windlass.edge.access.ApiKey;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.TokenBucket;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -167,7 +168,8 @@ class AccessTest {
 
     private List<ApiKey> keys() {
         return List.of(
-                writer.key("7", "write").orElseThrow(), reader.key("7", "read").orElseThrow());
+                writer.key("7", "write", SampleGrants.SYSTEMS).orElseThrow(),
+                reader.key("7", "read", SampleGrants.SYSTEMS).orElseThrow());
     }
 
     private static String authorization(KeySecret key) {

@@ -9,6 +9,7 @@ import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.Quota;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,8 @@ class GuardedHandlerTest {
             HttpSettings.of("127.0.0.1", 0),
             new Callers(
                     List.of(
-                            operator.key("0", "operate").orElseThrow(),
-                            reader.key("0", "read").orElseThrow()),
+                            operator.key("0", "operate", SampleGrants.SYSTEMS).orElseThrow(),
+                            reader.key("0", "read", SampleGrants.SYSTEMS).orElseThrow()),
                     () -> Quota.UNLIMITED));
 
     @AfterEach

@@ -10,6 +10,7 @@ import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.PageToken;
 import io.windlass.edge.access.Quota;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +30,8 @@ class PageTokenTest {
     private static final String OTHER_SITE = "Origin: http://shop.example\r\n";
 
     private final KeySecret reader = KeySecret.draw(new Random(2));
-    private final Callers callers = new Callers(List.of(reader.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
+    private final Callers callers =
+            new Callers(List.of(reader.key("0", "read", SampleGrants.SYSTEMS).orElseThrow()), () -> Quota.UNLIMITED);
     private final ServerFixture server = new ServerFixture(HttpSettings.of("127.0.0.1", 0), callers);
 
     @AfterEach

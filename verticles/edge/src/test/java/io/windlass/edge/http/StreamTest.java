@@ -10,6 +10,7 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.Quota;
 import io.windlass.edge.http.socket.StreamLimits;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,7 +32,7 @@ class StreamTest {
     private final KeySecret key = KeySecret.draw(new Random(3));
     private final ServerFixture server = new ServerFixture(
             HttpSettings.of("127.0.0.1", 0),
-            new Callers(List.of(key.key("7", "write").orElseThrow()), () -> Quota.UNLIMITED));
+            new Callers(List.of(key.key("7", "write", SampleGrants.SYSTEMS).orElseThrow()), () -> Quota.UNLIMITED));
 
     @AfterEach
     void stop() {

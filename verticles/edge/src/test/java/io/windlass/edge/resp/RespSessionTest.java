@@ -8,6 +8,7 @@ import io.windlass.edge.access.Callers;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.edge.access.Quota;
 import io.windlass.edge.access.TokenBucket;
+import io.windlass.kernel.endpoint.SampleGrants;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,8 @@ class RespSessionTest implements RespSession.Line {
     @Test
     void aKeyOpensWhatItsScopesAllow() {
         KeySecret key = KeySecret.draw(new Random(1));
-        Callers callers = new Callers(List.of(key.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
+        Callers callers =
+                new Callers(List.of(key.key("0", "read", SampleGrants.SYSTEMS).orElseThrow()), () -> Quota.UNLIMITED);
         RespSession session = session(callers);
         say(session, "LOOK a", "PING", "AUTH nobody", "AUTH default " + key.text());
         say(session, "NOTE a", "LOOK b");
@@ -48,16 +50,17 @@ class RespSessionTest implements RespSession.Line {
         assertEquals(
                 "-NOAUTH Authentication required. -NOAUTH Authentication required."
                         + " -WRONGPASS invalid username-password pair or user is disabled. +OK"
-                        + " -NOPERM the key does not have the scope score $1 b ",
+                        + " -NOPERM the key does not have the scope score or the grant notes:write $1 b ",
                 said());
     }
 
     @Test
     void aKeyCannotCopyWhatItCannotRead() {
         KeySecret key = KeySecret.draw(new Random(1));
-        RespSession session = session(new Callers(List.of(key.key("0", "score").orElseThrow()), () -> Quota.UNLIMITED));
+        RespSession session = session(
+                new Callers(List.of(key.key("0", "score", SampleGrants.SYSTEMS).orElseThrow()), () -> Quota.UNLIMITED));
         say(session, "AUTH " + key.text(), "MOVE a b");
-        assertEquals("+OK -NOPERM the key does not have the scope read ", said());
+        assertEquals("+OK -NOPERM the key does not have the scope read or the grant notes:read ", said());
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class ScoreLayout {
     /** Flag: the command has a sub-score. */
     public static final int SUB_SCORE = 1 << 1;
 
-    public static final int LEADERBOARD_AT = 16;
+    public static final int BOARD_AT = 16;
     public static final int VALUE_AT = 24;
     public static final int SUB_SCORE_AT = 32;
     public static final int FLAGS_AT = 40;

@@ -163,6 +163,6 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
         return holder
                 + " does not have the scope "
                 + scope
-                + (Grant.SYSTEMS.contains(system) ? " or the grant " + grant : "");
+                + (system.equals(Grant.CLUSTER) ? "" : " or the grant " + grant);
     }
 }

@@ -44,12 +44,14 @@ class GrantTest {
         "queue:write:logs-*, a prefix has"
     })
     void aGrantThatWouldNotMeanWhatItSaysIsRefused(String text, String message) {
-        String detail = ((Read.Bad<Grant>) Grant.read("grants", text)).why().detail();
+        String detail = ((Read.Bad<Grant>) SampleGrants.SYSTEMS.read("grants", text))
+                .why()
+                .detail();
 
         assertTrue(detail.contains(message), detail);
     }
 
     private static Grant grant(String text) {
-        return ((Read.Good<Grant>) Grant.read("", text)).value();
+        return ((Read.Good<Grant>) SampleGrants.SYSTEMS.read("", text)).value();
     }
 }

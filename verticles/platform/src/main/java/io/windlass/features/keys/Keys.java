@@ -1,5 +1,6 @@
 package io.windlass.features.keys;
 
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.record.RecordTable;
@@ -47,7 +48,10 @@ final class Keys {
         static final RecordTable<Long, Tally> ROWS = RecordTable.of("key-tallies", Long.class, Tally.class);
     }
 
-    Keys(TableSource source) {
+    final GrantSystems systems;
+
+    Keys(TableSource source, GrantSystems systems) {
+        this.systems = systems;
         this.keys = StoredKey.ROWS.in(source);
         this.index = keys.sortedBy(key -> 0);
         this.heads = Head.ROWS.in(source);
@@ -104,7 +108,7 @@ final class Keys {
         Head head = head();
         return new KeyRing(
                 head.changes(),
-                all().stream().map(StoredKey::published).toList(),
+                all().stream().map(key -> key.published(systems)).toList(),
                 head.secret(),
                 head.secretSinceNanos() / NANOS_PER_MILLI);
     }

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
@@ -53,7 +54,7 @@ final class KeysEndpoints {
             Optional<String> warning)
             implements RecordDocument {}
 
-    static List<Endpoint<Keys>> all(Supplier<KeysFeature.Drawn> keys) {
+    static List<Endpoint<Keys>> all(Supplier<KeysFeature.Drawn> keys, GrantSystems systems) {
         List<Result.Member> created = new ArrayList<>(SHOWN.members());
         created.addAll(RecordEndpoint.result(Secret.class).members());
         return List.of(
@@ -62,7 +63,7 @@ final class KeysEndpoints {
                                 NewKey.class,
                                 new Result(created),
                                 Success.CREATED,
-                                (wish, request) -> create(wish, request.principal(), keys.get())),
+                                (wish, request) -> create(wish, request.principal(), keys.get(), systems)),
                 RecordEndpoint.get(1_202, ALL, Scope.READ, "Lists the API keys on the log")
                         .asks(
                                 ListKeys.Paging.class,
@@ -119,10 +120,11 @@ final class KeysEndpoints {
                 Finding.found(committed.find(keyId, visible).map(StoredKey::shown), KeysRejection.KEY_NOT_FOUND);
     }
 
-    private static Read<Plan<Keys>> create(NewKey wish, Principal maker, KeysFeature.Drawn drawn) {
+    private static Read<Plan<Keys>> create(
+            NewKey wish, Principal maker, KeysFeature.Drawn drawn, GrantSystems systems) {
         Secret secret = new Secret(
                 drawn.text(), Optional.of(OPEN_NODE).filter(any -> maker.kind() == Principal.Kind.ANONYMOUS));
-        return wish.row(maker, drawn)
+        return wish.row(maker, drawn, systems)
                 .then(row -> Read.good(partitions -> KeysPlans.change(new KeysCommand.CreateKey(row))
                         .begin(partitions)
                         .map(key -> with(secret, key))));

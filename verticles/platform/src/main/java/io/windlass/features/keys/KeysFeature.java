@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 /** API keys on the log, and the audit trail. */
 public final class KeysFeature implements SplittableFeature<Keys>, SharingFeature<Keys>, DocumentedFeature<Keys> {
     private final Supplier<Drawn> keys;
+    private final GrantSystems systems;
 
     /**
      * A new key, drawn before its request becomes a command so that the log never has the secret.
@@ -34,8 +36,9 @@ public final class KeysFeature implements SplittableFeature<Keys>, SharingFeatur
     public record Drawn(String id, String text, String hash) {}
 
     /** Creates the feature; {@code keys} draws random keys. */
-    public KeysFeature(Supplier<Drawn> keys) {
+    public KeysFeature(Supplier<Drawn> keys, GrantSystems systems) {
         this.keys = keys;
+        this.systems = systems;
     }
 
     @Override
@@ -60,7 +63,7 @@ public final class KeysFeature implements SplittableFeature<Keys>, SharingFeatur
 
     @Override
     public Keys state(TableSource source) {
-        return new Keys(source);
+        return new Keys(source, systems);
     }
 
     @Override
@@ -75,7 +78,7 @@ public final class KeysFeature implements SplittableFeature<Keys>, SharingFeatur
 
     @Override
     public List<Endpoint<Keys>> endpoints() {
-        return KeysEndpoints.all(keys);
+        return KeysEndpoints.all(keys, systems);
     }
 
     @Override

@@ -19,7 +19,8 @@ final class KeysPlans {
     /** Submits {@code command} if the caller may end the key. The grants of a key never change. */
     static Plan<Keys> end(String keyId, Principal caller, KeysCommand command) {
         Question<Keys> allowed = (committed, now) -> new Finding.Found<>(
-                committed.find(keyId, Keys.visibleTo(caller)).stream().allMatch(key -> key.mayBeEndedBy(caller))
+                committed.find(keyId, Keys.visibleTo(caller)).stream()
+                                .allMatch(key -> key.mayBeEndedBy(caller, committed.systems))
                         ? KeysEvent.NOTHING
                         : STRONGER_KEY);
         return partitions -> Plan.ask(Route.lowest(Principal.OWNER), allowed)

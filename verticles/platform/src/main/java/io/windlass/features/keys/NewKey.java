@@ -3,6 +3,7 @@ package io.windlass.features.keys;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -31,7 +32,7 @@ record NewKey(
                 max = 4_294_967_295L)
         Optional<Long> tenant) {
     /** The row of this key, or the reason why {@code maker} cannot have it. */
-    Read<StoredKey> row(Principal maker, KeysFeature.Drawn drawn) {
+    Read<StoredKey> row(Principal maker, KeysFeature.Drawn drawn, GrantSystems systems) {
         int target = tenant.map(Long::intValue).orElse(maker.tenant());
         if (target != maker.tenant() && !maker.isOwner()) {
             return forbidden("tenant", "only a key of tenant 0 with the scope operate makes keys for other tenants");
@@ -40,7 +41,7 @@ record NewKey(
             return Read.bad(FieldType.INVALID_FIELD, "grants", "grants must have at least one grant");
         }
         for (int i = 0; i < grants.size(); i++) {
-            Read<Grant> read = Grant.read("grants/" + i, grants.get(i));
+            Read<Grant> read = systems.read("grants/" + i, grants.get(i));
             if (read instanceof Read.Bad<Grant> bad) {
                 return new Read.Bad<>(bad.why());
             }

@@ -2,6 +2,7 @@ package io.windlass.features.keys;
 
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.GrantSystems;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
@@ -71,16 +72,16 @@ record StoredKey(
         return new StoredKey(keyId, tenant, name, grants, hash, newExpiresAtNanos, createdBy, newCreatedAtNanos);
     }
 
-    boolean mayBeEndedBy(Principal caller) {
+    boolean mayBeEndedBy(Principal caller, GrantSystems systems) {
         return caller.maySome(Grant.KEYS, Endpoint.Scope.OPERATE)
-                || published().principal().grants().stream().allMatch(caller::has);
+                || published(systems).principal().grants().stream().allMatch(caller::has);
     }
 
     /** The key for the ports. A grant that this version does not know allows nothing. */
-    KeyRing.Key published() {
+    KeyRing.Key published(GrantSystems systems) {
         List<Grant> known = new ArrayList<>();
         for (String text : grants) {
-            if (Grant.read("", text) instanceof Read.Good<Grant> good) {
+            if (systems.read("", text) instanceof Read.Good<Grant> good) {
                 known.add(good.value());
             }
         }

@@ -1,8 +1,8 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -22,7 +22,7 @@ record LogStretch(List<Row> rows, Place end, long expired) {
 
     /** Reads on from a place, at most to the sequence {@code last}. The result is made on the partition's loop. */
     static Function<Webhooks, LogStretch> read(LoggedEvents<Webhooks> log, Place from, long last, boolean hasDerived) {
-        IntPredicate isSkipped = type -> !hasDerived && !AnnouncedEvents.TYPES.contains(type);
+        IntPredicate isSkipped = type -> !hasDerived && !Announcement.LOGGED_TYPES.contains(type);
         List<LoggedEvents.Facts<Webhooks>> found = new ArrayList<>();
         long after = Math.max(from.sequence(), log.ancestry().publishedAfter());
         long first = Math.min(last + 1, Math.max(after + 1, log.oldest()));

@@ -5,7 +5,6 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +13,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The names of the node's own events. */
-record OwnEvents(Set<String> names) {
+/** The names of the node's own events, and those of them that systems announce. */
+record OwnEvents(Set<String> names, Set<String> announced) {
     private static final int TYPOS_MAX = 2;
 
     /** Whether events of this name are derived from the wallet's log; all others are announced. */
     boolean isDerived(String name) {
-        return names.contains(name) && !AnnouncedEvents.NAMES.contains(name);
+        return names.contains(name) && !announced.contains(name);
     }
 
     boolean hasDerived(Webhook.Wish wish) {

@@ -17,7 +17,6 @@ import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
-import java.util.Set;
 
 /** The endpoints of webhooks. */
 final class WebhooksEndpoints {
@@ -31,7 +30,7 @@ final class WebhooksEndpoints {
 
     private WebhooksEndpoints() {}
 
-    static List<Endpoint<Webhooks>> all(Entropy entropy, Set<String> reserved) {
+    static List<Endpoint<Webhooks>> all(Entropy entropy, OwnEvents own) {
         return List.of(
                 placing(CONDITIONS.guard(put(
                                 1_001,
@@ -58,7 +57,7 @@ final class WebhooksEndpoints {
                         .submits(
                                 WebhooksCommand.Announce.class,
                                 WebhooksEvent.Receipt.class,
-                                (message, request) -> new OwnEvents(reserved).guard(message, request.principal())),
+                                (message, request) -> own.guard(message, request.principal())),
                 get(1_012, WEBHOOK + "/status", READ, "Shows the position, lag and failures of a webhook")
                         .asks(
                                 Webhook.Id.class,

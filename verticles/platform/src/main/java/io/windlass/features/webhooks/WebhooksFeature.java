@@ -32,16 +32,17 @@ public final class WebhooksFeature
                 SplittableFeature<Webhooks>,
                 DocumentedFeature<Webhooks> {
     private final Entropy entropy;
-    private final Set<String> reserved;
+    private final OwnEvents own;
 
     /**
      * Creates the feature.
      *
      * @param entropy generates secrets before a request becomes a command
      * @param reserved the names of the node's own events
+     * @param announced those of them that systems announce; the others are derived from the log
      */
-    public WebhooksFeature(Entropy entropy, Set<String> reserved) {
-        this.reserved = Set.copyOf(reserved);
+    public WebhooksFeature(Entropy entropy, Set<String> reserved, Set<String> announced) {
+        this.own = new OwnEvents(Set.copyOf(reserved), Set.copyOf(announced));
         this.entropy = entropy;
     }
 
@@ -67,7 +68,7 @@ public final class WebhooksFeature
 
     @Override
     public Webhooks state(TableSource source) {
-        return new Webhooks(source, new OwnEvents(reserved));
+        return new Webhooks(source, own);
     }
 
     @Override
@@ -82,7 +83,7 @@ public final class WebhooksFeature
 
     @Override
     public List<Endpoint<Webhooks>> endpoints() {
-        return WebhooksEndpoints.all(entropy, reserved);
+        return WebhooksEndpoints.all(entropy, own);
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.SampleGrants;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.field.Read;
@@ -19,10 +20,12 @@ import org.junit.jupiter.api.Test;
 
 class KeysTest {
     private int drawn;
-    private final KeysFeature feature = new KeysFeature(() -> {
-        drawn++;
-        return new KeysFeature.Drawn("%016x".formatted(drawn), "secret-" + drawn, "%064x".formatted(drawn));
-    });
+    private final KeysFeature feature = new KeysFeature(
+            () -> {
+                drawn++;
+                return new KeysFeature.Drawn("%016x".formatted(drawn), "secret-" + drawn, "%064x".formatted(drawn));
+            },
+            SampleGrants.SYSTEMS);
     private final CalledFeature<Keys> called = new CalledFeature<>(feature);
 
     @Test
@@ -58,8 +61,8 @@ class KeysTest {
     }
 
     private static String refused(Principal maker, String grant, Optional<Long> end, Optional<Long> tenant) {
-        Read<StoredKey> row =
-                new NewKey("k", List.of(grant), end, tenant).row(maker, new KeysFeature.Drawn("i", "t", "h"));
+        Read<StoredKey> row = new NewKey("k", List.of(grant), end, tenant)
+                .row(maker, new KeysFeature.Drawn("i", "t", "h"), SampleGrants.SYSTEMS);
         return row instanceof Read.Bad<StoredKey> bad ? bad.why().field() : "";
     }
 

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class CursorsTest {
     private static final String HOOK = " /v1/webhooks/{webhook_id}";
 
-    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of("transfer.succeeded", "hold.placed"));
+    private final WebhooksFeature feature =
+            new WebhooksFeature(() -> 7, Set.of("transfer.succeeded", "hold.placed"), Set.of());
     private final List<LiveRun<Webhooks>> logs =
             new ArrayList<>(CalledGroup.of(feature, 2).partitions());
     private final CalledGroup<Webhooks> group = new CalledGroup<>(feature, logs);

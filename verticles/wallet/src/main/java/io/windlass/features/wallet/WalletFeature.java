@@ -80,6 +80,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -149,25 +150,37 @@ public final class WalletFeature
             .flatMap(List::stream)
             .toList();
 
+    private final Map<String, String> announcers;
     private final IntSupplier incarnation;
 
-    /** The wallet of a cluster that was never restored. */
+    /** A wallet without other systems. */
     public WalletFeature() {
-        this(() -> 0);
+        this(Map.of());
     }
 
-    private WalletFeature(IntSupplier incarnation) {
+    /**
+     * The wallet of a cluster that was never restored.
+     *
+     * @param announcers the events of other systems that {@code /v1/events} shows, in the order they are listed, each
+     *     with the system whose grant lets a key read it
+     */
+    public WalletFeature(Map<String, String> announcers) {
+        this(announcers, () -> 0);
+    }
+
+    private WalletFeature(Map<String, String> announcers, IntSupplier incarnation) {
+        this.announcers = announcers;
         this.incarnation = incarnation;
     }
 
     @Override
     public WalletFeature in(IntSupplier cluster) {
-        return new WalletFeature(cluster);
+        return new WalletFeature(announcers, cluster);
     }
 
     @Override
     public String name() {
-        return "wallet";
+        return Wallets.SYSTEM;
     }
 
     @Override
@@ -237,7 +250,7 @@ public final class WalletFeature
 
     @Override
     public List<Endpoint<Wallets>> endpoints() {
-        return CustomerRead.guard(WalletEndpoints.ALL, access());
+        return CustomerRead.guard(WalletEndpoints.all(announcers), access());
     }
 
     @Override

@@ -117,7 +117,7 @@ class WalletLayoutTest {
             lines.add(rejection.number() + " " + rejection.code() + " " + rejection.status());
         }
         MalformedCodes.all().forEach((code, number) -> lines.add(number + " " + code + " malformed"));
-        for (Endpoint<Wallets> endpoint : WalletEndpoints.ALL) {
+        for (Endpoint<Wallets> endpoint : WalletEndpoints.all(Map.of())) {
             lines.add(endpoint.number() + " " + endpoint.method() + " " + endpoint.path());
         }
         golden("numbers.txt", lines.stream().collect(Collectors.joining("\n", "", "\n")));

@@ -14,6 +14,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.partition.Reply;
@@ -27,8 +28,6 @@ import java.util.function.Function;
  * @param callers the known keys
  */
 record GuardedPages(NodeStatus status, Callers callers) {
-    /** No grant can name this system, so only scopes reach it. */
-    private static final String CLUSTER = "cluster";
 
     private static final Problem NOT_OWNER =
             Gate.forbidden("only a key of tenant 0 with the scope operate runs the cluster");
@@ -44,7 +43,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 "/v1/audit/digest",
                 new GuardedHandler(
                         gate,
-                        Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
+                        Optional.of(Permission.of(Grant.CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) -> digest(request)));
         operate(router, "handover", request -> status.handOver().map(Answer::done));
         router.add(
@@ -52,7 +51,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 "/v1/cluster",
                 new GuardedHandler(
                         gate,
-                        Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
+                        Optional.of(Permission.of(Grant.CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) -> NodePages.json(
                                 request.response(), status.cluster().state())));
         operate(router, "remove", request -> ClusterPages.remove(status.cluster(), request));
@@ -67,7 +66,7 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 "/v1/cluster/" + verb,
                 new GuardedHandler(
                         new HttpGate(callers),
-                        Optional.of(Permission.of(CLUSTER, Endpoint.Scope.OPERATE)),
+                        Optional.of(Permission.of(Grant.CLUSTER, Endpoint.Scope.OPERATE)),
                         (request, caller) -> operate(request, caller, action)));
     }
 

@@ -58,7 +58,7 @@ public record Headroom(String part, boolean hasLogRoom, DiskPressure disk, Fill 
 
         private static final Shortage RESERVE = new Shortage(
                 DISK,
-                "the disk is full but for the reserve of the wallet (disk.reserve.bytes):"
+                "the disk is full but for the reserve of the ledger (disk.reserve.bytes):"
                         + " delete data or free disk space");
     }
 
@@ -100,7 +100,7 @@ public record Headroom(String part, boolean hasLogRoom, DiskPressure disk, Fill 
                         + ": delete data, or raise the heap, memory.parts or memory.tables");
     }
 
-    /** Whether even the wallet could open nothing. */
+    /** Whether even the ledger could open nothing. */
     public boolean isMemoryShort() {
         return tables.isAtLeast(Fill.THREE_QUARTERS);
     }

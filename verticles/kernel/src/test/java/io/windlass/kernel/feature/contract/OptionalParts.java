@@ -67,10 +67,6 @@ public final class OptionalParts {
         return feature instanceof PublishingFeature<S> own ? own.webhookEvents() : List.of();
     }
 
-    public static <S> List<String> businessEvents(Feature<S> feature) {
-        return feature instanceof PublishingFeature<S> own ? own.businessEvents() : List.of();
-    }
-
     public static <S> List<String> malformedCodes(Feature<S> feature) {
         return feature instanceof DocumentedFeature<S> own ? own.malformedCodes() : List.of();
     }

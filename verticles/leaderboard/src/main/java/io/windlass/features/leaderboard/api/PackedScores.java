@@ -63,7 +63,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
 
     @Override
     public int partition(int index, int partitions) {
-        return Slots.partitionIndex(LeaderboardPacked.slot(word(index, ScoreLayout.LEADERBOARD_AT)), partitions);
+        return Slots.partitionIndex(LeaderboardPacked.slot(word(index, ScoreLayout.BOARD_AT)), partitions);
     }
 
     @Override
@@ -98,7 +98,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
         if (flags > (ScoreLayout.CHANGE | ScoreLayout.SUB_SCORE) || (isChange && value == Long.MIN_VALUE)) {
             return Read.bad(FieldType.INVALID_FIELD, "value", "the delta is out of range or a flag is unknown");
         }
-        Optional<Board> found = board(state, word(index, ScoreLayout.LEADERBOARD_AT));
+        Optional<Board> found = board(state, word(index, ScoreLayout.BOARD_AT));
         if (found.isEmpty()) {
             return Read.bad(LeaderboardPacked.UNKNOWN_LEADERBOARD, "leaderboard", "no leaderboard has this handle");
         }

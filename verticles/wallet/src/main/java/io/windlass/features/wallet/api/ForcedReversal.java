@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
@@ -33,7 +32,7 @@ final class ForcedReversal {
         if (!isWanted(request)) {
             return Read.good(reversal);
         }
-        if (!request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, "")) {
+        if (!request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, "")) {
             return Read.bad(Malformed.FORBIDDEN, "", "force needs wallet:write as well as wallet:operate");
         }
         return Read.good(request.writes(Remark.FORMAT) ? reversal : partitions -> Plan.refuse(FormatFeature.TOO_NEW));

@@ -31,7 +31,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
@@ -205,7 +204,7 @@ final class TransferEndpoints {
 
     private static boolean mayMove(Request request) {
         List<String> accounts = List.of(request.get(WalletFields.FROM), request.get(WalletFields.TO));
-        return request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, accounts);
+        return request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, accounts);
     }
 
     /** The transfer that a request with the usual fields asks for. */

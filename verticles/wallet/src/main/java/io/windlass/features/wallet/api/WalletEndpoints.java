@@ -10,22 +10,26 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The wallet's public interface, in the order it is documented. */
 public final class WalletEndpoints {
-    public static final List<Endpoint<Wallets>> ALL = Stream.of(
-                    AccountEndpoints.ALL,
-                    HistoryEndpoints.ALL,
-                    EventEndpoints.ALL,
-                    TransferEndpoints.ALL,
-                    HoldEndpoints.ALL,
-                    List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY, SweepEndpoint.ONLY),
-                    CurrencyEndpoints.ALL)
-            .flatMap(List::stream)
-            .toList();
-
     private WalletEndpoints() {}
+
+    /** The endpoints; {@code announcers} has the system of each event of other systems. */
+    public static List<Endpoint<Wallets>> all(Map<String, String> announcers) {
+        return Stream.of(
+                        AccountEndpoints.ALL,
+                        HistoryEndpoints.ALL,
+                        new EventEndpoints(announcers).all(),
+                        TransferEndpoints.ALL,
+                        HoldEndpoints.ALL,
+                        List.of(AccountEndpoints.SET_METADATA, GroupEndpoint.ONLY, SweepEndpoint.ONLY),
+                        CurrencyEndpoints.ALL)
+                .flatMap(List::stream)
+                .toList();
+    }
 
     /** Stands for a request whose command older nodes would misread. */
     static Read<Verb.Intent<Wallets>> tooNew(Request request) {

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.history;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
@@ -11,7 +12,6 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -183,7 +183,8 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
             LoggedEvents<Wallets> log, long first, long stop, List<LoggedEvents.Facts<Wallets>> found) {
         long next = first;
         while (next < stop && found.size() < limit) {
-            next = log.readFacts(next, limit - found.size(), type -> !AnnouncedEvents.TYPES.contains(type), found::add);
+            next = log.readFacts(
+                    next, limit - found.size(), type -> !Announcement.LOGGED_TYPES.contains(type), found::add);
         }
         found.removeIf(one -> one.moment().sequence() >= stop);
         return Math.min(next, stop);

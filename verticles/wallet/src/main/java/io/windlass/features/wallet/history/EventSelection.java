@@ -6,7 +6,6 @@ import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +69,10 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
 
     /** The wanted events of other systems. */
     public List<String> announced() {
-        return AnnouncedEvents.NAMES.stream().filter(business::contains).toList();
+        return business.stream()
+                .filter(name -> !EventNames.ALL.contains(name))
+                .sorted()
+                .toList();
     }
 
     /** Matches the types of the logged events that need not be read. */

@@ -34,7 +34,6 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.webhook.AnnouncedEvents;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -77,10 +76,6 @@ public final class EventTypes {
     private static final SortedMap<String, Integer> NUMBERS = new TreeMap<>(
             ALL.stream().collect(Collectors.toMap(MessageType::name, MessageType::number, (one, same) -> same)));
 
-    private static final List<String> BUSINESS_NAMES = Stream.concat(
-                    EventNames.ALL.stream(), AnnouncedEvents.NAMES.stream())
-            .toList();
-
     private EventTypes() {}
 
     /** The numbers of some types. */
@@ -94,42 +89,59 @@ public final class EventTypes {
         return numbers;
     }
 
-    /** The events that a valid list of {@link Names} selects. */
-    public static EventSelection select(String names) {
-        Set<Integer> logged = new HashSet<>();
-        Set<String> business = new HashSet<>();
-        for (String one : names.split(",", -1)) {
-            Optional.ofNullable(NUMBERS.get(one)).ifPresent(logged::add);
-            business.addAll(matches(one));
-        }
-        return new EventSelection(logged, business);
-    }
-
-    private static List<String> matches(String pattern) {
-        return BUSINESS_NAMES.stream()
-                .filter(known -> known.equals(pattern) || pattern.equals(known.substring(0, known.indexOf('.')) + ".*"))
-                .toList();
-    }
-
     /** Names of logged and business events, with commas between them. */
-    public static final class Names implements FieldType<String> {
+    public static final class Names implements FieldType<Optional<String>> {
+        public static final String EXAMPLE = EventNames.TRANSFER_SUCCEEDED;
+
+        private final List<String> businessNames;
+
+        /** Accepts the wallet's names, and those that other systems have {@code announced}. */
+        public Names(Set<String> announced) {
+            businessNames =
+                    Stream.concat(EventNames.ALL.stream(), announced.stream()).toList();
+        }
+
+        /** The events that a valid list of names selects. */
+        public EventSelection select(String names) {
+            Set<Integer> logged = new HashSet<>();
+            Set<String> business = new HashSet<>();
+            for (String one : names.split(",", -1)) {
+                Optional.ofNullable(NUMBERS.get(one)).ifPresent(logged::add);
+                business.addAll(matches(one));
+            }
+            return new EventSelection(logged, business);
+        }
+
+        private List<String> matches(String pattern) {
+            return businessNames.stream()
+                    .filter(known ->
+                            known.equals(pattern) || pattern.equals(known.substring(0, known.indexOf('.')) + ".*"))
+                    .toList();
+        }
+
         @Override
-        public Read<String> read(String name, Object raw) {
+        public Read<Optional<String>> read(String name, Object raw) {
+            if (raw == NULL) {
+                return Read.good(Optional.empty());
+            }
             String names = String.valueOf(raw);
             return Stream.of(names.split(",", -1))
                             .allMatch(one ->
                                     NUMBERS.containsKey(one) || !matches(one).isEmpty())
-                    ? Read.good(names)
+                    ? Read.good(Optional.of(names))
                     : Read.bad(
                             INVALID_FIELD,
                             name,
-                            name + " must be among " + String.join(",", BUSINESS_NAMES) + ","
+                            name + " must be among " + String.join(",", businessNames) + ","
                                     + String.join(",", NUMBERS.keySet()));
         }
 
         @Override
         public Document schema() {
-            return out -> out.text("type", "string");
+            return out -> {
+                out.text("type", "string");
+                out.texts("examples", List.of(EXAMPLE));
+            };
         }
     }
 }

@@ -27,7 +27,6 @@ import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
@@ -91,9 +90,10 @@ public record Transaction(
         }
 
         private boolean isShownTo(Principal reader) {
-            return reader.may(Grant.WALLET, Endpoint.Scope.READ, transfer.from().text())
+            return reader.may(
+                            Wallets.SYSTEM, Endpoint.Scope.READ, transfer.from().text())
                     || reader.may(
-                            Grant.WALLET, Endpoint.Scope.READ, transfer.to().text());
+                            Wallets.SYSTEM, Endpoint.Scope.READ, transfer.to().text());
         }
 
         private Document document() {

@@ -4,7 +4,6 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
@@ -124,7 +123,7 @@ public record Note(
             return note;
         }
         Note plain = new Note(note.description, note.metadata, Optional.empty());
-        boolean mayDate = request.principal().may(Grant.WALLET, Endpoint.Scope.OPERATE, accounts);
+        boolean mayDate = request.principal().may(Wallets.SYSTEM, Endpoint.Scope.OPERATE, accounts);
         return mayDate && plain.valueDate().isPresent() ? plain : note;
     }
 

@@ -30,6 +30,9 @@ import java.util.Optional;
  * ledger keep their tables in {@linkplain #part parts}.
  */
 public abstract class Wallets extends CurrencyTables implements ChannelState {
+    /** The wallet's name in grants. */
+    public static final String SYSTEM = "wallet";
+
     static final RowType<NamedRow> NAMES = NamedRow.rows("account-names");
     private static final RowType<DecidedId> IDS = DecidedId.rows("transaction-ids");
 

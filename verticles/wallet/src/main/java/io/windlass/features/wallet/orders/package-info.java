@@ -10,8 +10,7 @@
  * </pre>
  *
  * <ol>
- *   <li>The orderer is a {@code ChannelFeature}; {@code Layers.FEATURE_EDGES} lists its dependency
- *       on the wallet.
+ *   <li>The orderer is a {@code ChannelFeature}; its module depends on the wallet's.
  *   <li>Its event calls {@link io.windlass.features.wallet.orders.TransferOrder#send} in {@code
  *       evolve}.
  *   <li>Its command with the number {@code answer} is a {@code ChannelCommand} record of an {@code

@@ -1,0 +1,51 @@
+package io.windlass.kernel.endpoint;
+
+import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The systems that grants can name.
+ *
+ * @param prefixed those whose grants take a prefix
+ * @param example a valid grant, for error messages
+ */
+public record GrantSystems(List<String> names, List<String> prefixed, String example) {
+    /** Keys in the settings separate grants by {@code +} and lines by a comma. */
+    private static final Pattern PREFIX = Pattern.compile("[^\\s\\p{Cntrl}+,*]{1,128}");
+
+    private static final int PARTS_MAX = 3;
+
+    /** Parses a grant or a scope; an error names {@code field}. */
+    public Read<Grant> read(String field, String text) {
+        String[] parts = text.split(":", PARTS_MAX);
+        Optional<Scope> action = Grant.scope(parts[Math.min(1, parts.length - 1)]);
+        if (parts.length == 1) {
+            return action.isPresent()
+                    ? Read.good(Grant.of(action.get()))
+                    : bad(field, "a grant is system:action[:prefix], such as " + example);
+        }
+        if (!names.contains(parts[0])) {
+            return bad(field, "the system of a grant is one of " + String.join(", ", names));
+        }
+        if (action.isEmpty() || action.get() == Scope.SCORE) {
+            return bad(field, "the action of a grant is read, write or operate");
+        }
+        if (parts.length < PARTS_MAX) {
+            return Read.good(new Grant(parts[0], action.get(), ""));
+        }
+        if (!prefixed.contains(parts[0])) {
+            return bad(field, "only grants of " + String.join(", ", prefixed) + " take a prefix");
+        }
+        return PREFIX.matcher(parts[2]).matches()
+                ? Read.good(new Grant(parts[0], action.get(), parts[2]))
+                : bad(field, "a prefix has 1 to 128 characters, and no space, comma, + or *");
+    }
+
+    private static Read<Grant> bad(String field, String detail) {
+        return Read.bad(FieldType.INVALID_FIELD, field, detail);
+    }
+}
