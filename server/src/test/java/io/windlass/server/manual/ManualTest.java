@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.it.harness.ManualPages;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class ManualTest {
     private static final Pattern LINK = Pattern.compile("(?<!\\w)\\[[^]]+\\]\\(([^)]+)\\)");
+    private static final Pattern LINK_DEFINITION = Pattern.compile("(?m)^\\[[^]]+\\]: (\\S+)$");
+    private static final Pattern UNDEFINED_LINK = Pattern.compile("\\[<code>(\\w+)</code>\\]");
     private static final Pattern HTML_LINK = Pattern.compile("href=\"/docs/([a-z-]*)(#[^\"]+)?\"");
     private static final Pattern COMMAND = Pattern.compile("(?s)\"command\"><code>(.*?)</code>");
     private static final Pattern SLEEP = Pattern.compile("\\bsleep\\b");
@@ -39,14 +43,30 @@ class ManualTest {
 
     @Test
     void everyLinkBetweenFilesLeadsSomewhere() throws IOException {
-        for (Path page : ManualPages.all()) {
-            for (String link : all(LINK, Files.readString(page))) {
-                if (!link.contains("://") && !link.startsWith("#")) {
-                    Path file = page.resolveSibling(link.replaceAll("#.*", ""));
-                    assertTrue(!link.startsWith("/") && Files.exists(file), () -> page + " links to " + link);
+        List<Path> pages = new ArrayList<>(ManualPages.all());
+        pages.add(Project.root().resolve("CONTRIBUTING.md"));
+        pages.add(ModulePages.DESIGN);
+        pages.addAll(ModulePages.all());
+        for (Path page : pages) {
+            String text = Files.readString(page);
+            assertEquals(List.of(), all(UNDEFINED_LINK, Markdown.html(text)), page + " does not define these links");
+            for (Pattern form : List.of(LINK, LINK_DEFINITION)) {
+                for (String link : all(form, text)) {
+                    if (!link.contains("://")) {
+                        assertTrue(leadsSomewhere(page, link), () -> page + " links to " + link);
+                    }
                 }
             }
         }
+    }
+
+    private static boolean leadsSomewhere(Path page, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+        if (link.startsWith("/") || !Files.exists(file)) {
+            return false;
+        }
+        return parts.length == 1 || Markdown.html(Files.readString(file)).contains("id=\"" + parts[1] + "\"");
     }
 
     @Test
