@@ -20,7 +20,13 @@ final class Code {
 
     /** The production classes of every module on the class path of the server. */
     static JavaClasses ofWindlass() {
-        return new ClassFileImporter().withImportOption(MAIN_CODE).importPackages(ROOT);
+        return Imported.WINDLASS;
+    }
+
+    /** The import takes longer than the walls, so their tests share it. */
+    private static final class Imported {
+        static final JavaClasses WINDLASS =
+                new ClassFileImporter().withImportOption(MAIN_CODE).importPackages(ROOT);
     }
 
     /** A tree of classes made for the tests of the walls. */

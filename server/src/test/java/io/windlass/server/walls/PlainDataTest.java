@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -78,9 +77,7 @@ class PlainDataTest {
                     + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
                     + "|lang\\.(Thread|Process\\w*|Runtime))");
 
-    private static final JavaClasses CODE = new ClassFileImporter()
-            .withImportOption(one -> !one.contains("test") && !one.contains("/perf/"))
-            .importPackages("io.windlass");
+    private static final JavaClasses CODE = Code.ofWindlass();
     private final Set<Type> seen = new HashSet<>();
     private final Set<String> wrong = new TreeSet<>();
 
