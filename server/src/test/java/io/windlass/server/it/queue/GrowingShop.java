@@ -32,7 +32,6 @@ final class GrowingShop implements AutoCloseable {
     private final String servers;
     private final List<String> sent = new ArrayList<>();
     private final List<String> read = new ArrayList<>();
-    private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
     private int partitions = 2;
 
     /** Leaves a transaction open, and a member in its group. */
@@ -127,15 +126,10 @@ final class GrowingShop implements AutoCloseable {
     /** The member reads each message once, and all logs have its offsets. */
     void readAll(Client http) throws Exception {
         Await.until(() -> {
-            reader.poll(Duration.ofMillis(50)).forEach(one -> {
-                read.add(one.value());
-                next.put(new TopicPartition(one.topic(), one.partition()), new OffsetAndMetadata(one.offset() + 1));
-            });
+            poll();
             return read.size() >= sent.size();
         });
         assertEquals(sorted(sent), sorted(read));
-        // Without offsets, the client leaves out a partition whose new leader it still has to ask.
-        reader.commitSync(next);
         assertEquals(
                 partitions,
                 admin.listConsumerGroupOffsets("shipping")
@@ -149,6 +143,17 @@ final class GrowingShop implements AutoCloseable {
                         .json()
                         .findValues("committed")
                         .size());
+    }
+
+    /** Commits each poll: added partitions rebalance the group, which then goes on from its committed offsets. */
+    private void poll() {
+        // Without offsets, the client leaves out a partition whose new leader it still has to ask.
+        Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
+        reader.poll(Duration.ofMillis(50)).forEach(one -> {
+            read.add(one.value());
+            next.put(new TopicPartition(one.topic(), one.partition()), new OffsetAndMetadata(one.offset() + 1));
+        });
+        reader.commitSync(next);
     }
 
     /** A new group reads all by HTTP. */

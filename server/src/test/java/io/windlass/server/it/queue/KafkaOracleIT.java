@@ -1,5 +1,6 @@
 package io.windlass.server.it.queue;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.windlass.base.client.Await;
@@ -8,21 +9,31 @@ import io.windlass.server.it.harness.Kafka;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.SimpleRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same seeded programs against Apache Kafka and a node. */
 @Tag("release")
@@ -148,6 +159,46 @@ class KafkaOracleIT {
         return random.ints(1 + random.nextInt(3), 0, 4)
                 .mapToObj(key -> new SimpleRecord(1, new byte[] {(byte) key}, new byte[random.nextInt(bytesMax)]))
                 .toArray(SimpleRecord[]::new);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addedPartitionsMakeAMemberReadAgainWhatItHasNotCommitted(boolean commits) throws Exception {
+        List<String> expected = commits ? List.of("first", "last") : List.of("first", "first", "last");
+        assertEquals(expected, readWhilePartitionsAreAdded(0, commits), "Kafka");
+        assertEquals(expected, readWhilePartitionsAreAdded(1, commits), "the node");
+    }
+
+    private static List<String> readWhilePartitionsAreAdded(int broker, boolean commits) throws Exception {
+        String topic = "widened-" + commits;
+        create(broker, topic, Map.of()).close();
+        Map<String, Object> settings = Map.ofEntries(
+                Map.entry("bootstrap.servers", "127.0.0.1:" + PORTS.get(broker)),
+                Map.entry("group.id", topic),
+                Map.entry("auto.offset.reset", "earliest"),
+                Map.entry("enable.auto.commit", "false"),
+                Map.entry("metadata.max.age.ms", "200"));
+        List<String> read = new ArrayList<>();
+        try (var writer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                var reader = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            Callable<List<String>> poll = () -> {
+                reader.poll(Duration.ofMillis(50)).forEach(one -> read.add(one.value()));
+                return read;
+            };
+            reader.subscribe(List.of(topic));
+            writer.send(new ProducerRecord<>(topic, 0, null, "first")).get();
+            Await.until(poll, values -> values.contains("first"));
+            ADMINS.get(broker)
+                    .createPartitions(Map.of(topic, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
+            if (commits) {
+                reader.commitSync();
+            }
+            Await.until(poll, values -> reader.assignment().size() == 2);
+            writer.send(new ProducerRecord<>(topic, 0, null, "last")).get();
+            return Await.until(poll, values -> values.contains("last"));
+        }
     }
 
     private static WireProgram create(int broker, String name, Map<String, String> config) throws Exception {
