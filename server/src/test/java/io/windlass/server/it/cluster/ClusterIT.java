@@ -56,6 +56,7 @@ class ClusterIT {
     @Test
     void anOperatorMovesLeadershipAndAStopGivesItAway() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
+            cluster.tolerateStalls();
             cluster.run("start");
             assertTrue(cluster.run("start").contains("node 1 is running already"));
             // given the preferred leader, so that no automatic handover is pending
@@ -79,16 +80,19 @@ class ClusterIT {
     }
 
     @Test
-    void aNodeThatComesBackLeadsItsShareAgain() throws Exception {
+    void eachNodeLeadsItsShare() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "3");
+            cluster.tolerateStalls();
             cluster.run("start");
-            // given a node that comes back when another leads its share
-            cluster.run("kill", "2");
-            Await.until(() -> secondLeader(cluster), List.of("1", "3")::contains);
-            cluster.run("restart", "2");
-            // then it has it again soon; one that lost it while it ran would wait for minutes
-            Await.until(() -> secondLeader(cluster), "2"::equals);
+            for (int node : List.of(2, 3)) {
+                // given a node that comes back when others lead its share
+                cluster.run("kill", Integer.toString(node));
+                Await.until(() -> leaders(cluster), leaders -> !leaders.contains(node));
+                cluster.run("restart", Integer.toString(node));
+                // then it has it again soon, and the others have theirs
+                Await.until(() -> leaders(cluster), NODES::equals);
+            }
         }
     }
 
@@ -114,9 +118,9 @@ class ClusterIT {
         }
     }
 
-    /** The leader of the second partition, as the first node knows it. */
-    private static String secondLeader(Cluster cluster) {
-        return cluster.client(1).get("/v1/info").at("/partitions/1/leader");
+    /** The leader of each partition, as the first node knows it. */
+    private static List<Integer> leaders(Cluster cluster) {
+        return List.of(cluster.leader(1, 1), cluster.leader(1, 2), cluster.leader(1, 3));
     }
 
     /** The terms that the nodes think partition 1 is in. */

@@ -28,6 +28,7 @@ class RebuildIT {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_PEERS_REPLICAS", "3");
             cluster.set("WINDLASS_LOG_SEGMENT_BYTES", "1048576");
+            cluster.tolerateStalls();
             cluster.run("start");
             Client http = cluster.client(1);
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);

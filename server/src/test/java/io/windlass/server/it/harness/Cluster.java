@@ -39,6 +39,14 @@ public final class Cluster implements AutoCloseable {
         settings.put(variable, value);
     }
 
+    /**
+     * Raises the leader timeout, for a test that waits for a preferred leader. A busy machine stalls a node for longer
+     * than the default, and a leader that is replaced while it runs gets its partitions back only after five minutes.
+     */
+    public void tolerateStalls() {
+        set("WINDLASS_PEERS_TIMEOUT_MILLIS", "5000");
+    }
+
     /** Runs the script; fails unless it succeeds, and returns what it printed. */
     public String run(String... arguments) throws IOException {
         return run(0, arguments);
