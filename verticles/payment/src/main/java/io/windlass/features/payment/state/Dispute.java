@@ -105,7 +105,10 @@ public record Dispute(
 
             @Property("The status.") Status status,
 
-            @Property(value = "The provider's word for the reason.", example = "fraudulent")
+            @Property(
+                    value = "The provider's word for the reason.",
+                    example = "fraudulent",
+                    pattern = ProviderEntry.NAME_OR_EMPTY)
             String reason,
 
             @Property(value = "The provider's fee.", example = "15.00")

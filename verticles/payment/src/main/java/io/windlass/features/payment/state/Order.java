@@ -74,7 +74,12 @@ public record Order(
 
             Claims.Shown claims,
 
-            @Property(value = "The goods in words.", example = "A book", omitted = true)
+            @Property(
+                    value = "The goods in words.",
+                    example = "A book",
+                    min = 1,
+                    max = PaymentDetails.DESCRIPTION_MAX,
+                    omitted = true)
             Optional<String> description,
 
             @Since(4) @Property(value = "The amount that the buyer is owed.", example = "10.00")

@@ -21,7 +21,12 @@ public final class PaymentView {
             @Property(value = "The provider's fees, if they are in this currency.", example = "1.17")
             String providerFee,
 
-            @Property(value = "The purchase in words.", example = "Two books", omitted = true)
+            @Property(
+                    value = "The purchase in words.",
+                    example = "Two books",
+                    min = 1,
+                    max = PaymentDetails.DESCRIPTION_MAX,
+                    omitted = true)
             Optional<String> description,
 
             @Property(

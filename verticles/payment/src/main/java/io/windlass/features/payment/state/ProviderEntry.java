@@ -12,6 +12,9 @@ import java.util.List;
 
 /** A balance transaction that a tenant has booked, and its place in the books. */
 public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking, Match match) {
+    /** The pattern of a name that answers leave empty if there is none. */
+    static final String NAME_OR_EMPTY = "^[^\\x00-\\x1f\\x7f]*$";
+
     static final RecordTable<Id, ProviderEntry> ROWS =
             RecordTable.of("provider-entries", Id.class, ProviderEntry.class);
 
@@ -63,10 +66,10 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
     public record Match(
             @Property("The status.") Status status,
 
-            @Property(value = "Its payment or payout.", example = "p-1")
+            @Property(value = "Its payment or payout.", example = "p-1", pattern = NAME_OR_EMPTY)
             String reference,
 
-            @Property(value = "The order that it was assigned to.", example = "o-1")
+            @Property(value = "The order that it was assigned to.", example = "o-1", pattern = NAME_OR_EMPTY)
             String orderId,
 
             @Property(value = "The sellers that it may concern, or was assigned to.", example = "s1")
@@ -80,7 +83,10 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
             Id id,
             @Property("The kind.") BalanceEntry.Kind kind,
 
-            @Property(value = "The provider's id of its charge, refund or other cause.", example = "ch_1")
+            @Property(
+                    value = "The provider's id of its charge, refund or other cause.",
+                    example = "ch_1",
+                    pattern = NAME_OR_EMPTY)
             String sourceId,
 
             @Property(value = "The change of the balance before the fee.", example = "-30.00")
@@ -97,7 +103,10 @@ public record ProviderEntry(Id id, Psp psp, ListedEntry listed, Booking booking,
 
             Match match,
 
-            @Property(value = "The connected account of a transfer, or empty.", example = "acct_1")
+            @Property(
+                    value = "The connected account of a transfer, or empty.",
+                    example = "acct_1",
+                    pattern = NAME_OR_EMPTY)
             String stripeAccount,
 
             Psp.Shown psp)
