@@ -1,6 +1,5 @@
 package io.windlass.server;
 
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.payment.PaymentFeature;
@@ -31,9 +30,6 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.features.wallet.tcc.TryBranch;
-import io.windlass.features.webhooks.WebhookFeed;
-import io.windlass.features.webhooks.Webhooks;
-import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.CalledFeature;
@@ -79,9 +75,6 @@ final class ContractScripts {
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
             return run;
         }
-        if (feature instanceof WebhooksFeature webhooks) {
-            return deliverInBothFormats(new CalledFeature<>(webhooks));
-        }
         ScriptedRun run = new ScriptedRun(feature);
         if (feature.name().equals("keys")) {
             endAKey(run);
@@ -101,31 +94,6 @@ final class ContractScripts {
         run.pass(Duration.ofMinutes(1));
         var refund = new RefundOrder(new Refund.Id(0, "r"), "p", "o", "10.00");
         run.submit(new RefundCommand.RefundToAccount(refund, "ann", 0));
-    }
-
-    private static ScriptedRun deliverInBothFormats(CalledFeature<Webhooks> called) {
-        ScriptedRun run = new ScriptedRun(called);
-        String hook = " /v1/webhooks/{webhook_id}";
-        for (String id : List.of("new", "old")) {
-            called.live().fallBack(id.equals("old"));
-            run.call("PUT" + hook, "webhook_id", id, "url", "http://127.0.0.1:9/", "events", List.of(id));
-            for (int i = 0; i < 5; i++) {
-                run.call("POST /v1/webhooks/announcements", "message_id", id + i, "event", id, "data", Map.of());
-            }
-            if (id.equals("new")) {
-                var log = called.live().log();
-                called.live()
-                        .ask(new WebhookFeed(0)
-                                .round(log.get(log.size() - 1).moment(), since -> fail("not of format 3")));
-            }
-            run.call("POST" + hook + "/deliveries/{delivery_id}/resend", "webhook_id", id, "delivery_id", "1");
-            for (int day = 0; day < 10; day++) {
-                run.call("GET" + hook + "/deliveries", "webhook_id", id);
-                run.call("GET" + hook + "/status", "webhook_id", id);
-                run.pass(Duration.ofDays(1));
-            }
-        }
-        return run;
     }
 
     private static void refundSales(ScriptedRun run) {
@@ -242,5 +210,7 @@ final class ContractScripts {
         }
         run.call("GET" + path, "user_id", "b", "friend_id", "a");
         run.call("POST" + path + "/accept", "user_id", "b", "friend_id", "a");
+        run.call("POST" + path + "/invite", "user_id", "a", "friend_id", "c");
+        run.call("POST" + path + "/accept", "user_id", "c", "friend_id", "a");
     }
 }

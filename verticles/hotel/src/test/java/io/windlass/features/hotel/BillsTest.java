@@ -54,6 +54,14 @@ class BillsTest {
     }
 
     @Test
+    void aFreeStayIsPaidAtOnce() {
+        inn.rate("double", 0);
+        inn.draft(0, 1, 1);
+        has(inn.pay("account_id", "ann"), "CREATED", "'status':'PAID'");
+        assertEquals(Inn.MONEY, inn.posted("ann"));
+    }
+
+    @Test
     void neitherShrinkingNorPostponingEvadesThePolicy() {
         book(0, 10, 3);
         has(inn.act("change/simulate", "check_in", day(20), "check_out", day(21)), "'difference':'300.00'");

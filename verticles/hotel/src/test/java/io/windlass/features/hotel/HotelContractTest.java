@@ -9,16 +9,11 @@ import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LentTables;
 import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.rule.Event;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
@@ -27,11 +22,6 @@ class HotelContractTest {
             "/v1/(hotels|users).*",
             OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
             OPENING + "|(?<=PUT ).*taxes" + "|.*/(draft|change|change/simulate|availability|refund)");
-    private static final String PAID_EVENTS =
-            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*" + "|ChangePaying|CancelledInParts|AttendanceNoted";
-    private static final String PAID_ANSWERS =
-            ".*(_status|/stuck|movements|pending_change|/check-|/no-show|/refund PENDING).*"
-                    + "|.*/change( PENDING|.*(payment_id|checkout_url))";
 
     private final HotelFeature feature = new HotelFeature(PaymentSettings.none(), 0);
 
@@ -62,63 +52,14 @@ class HotelContractTest {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/hotel/events.txt"));
     }
 
-    /**
-     * Among all endpoints a draft seldom finds its hotel, so runs have a choice of them. What needs
-     * a paid stay is met in the tests that have a wallet and payments.
-     */
-    @Tag("release")
+    /** Among all endpoints a draft seldom finds its hotel, so runs have a choice of them. */
+    @Seeds(3)
+    void reservationsKeepTheContract(long seed) {
+        CHOICES.forEach(paths -> FeatureContract.check(feature, paths, seed, 900));
+    }
+
     @Test
-    void runsMeetAllThatNeedsNoMoney() {
-        Set<String> events = new TreeSet<>();
-        feature.events().forEach(type -> events.add(type.name()));
-        events.removeIf(name -> name.matches(PAID_EVENTS));
-        eventsOfPaidStays().forEach(event -> events.remove(event.getClass().getSimpleName()));
-        Set<String> answers = FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
-        answers.removeAll(answersOfTaxedStays());
-        House house = House.with(1, "100", "ann");
-        String id = house.draft("2027-03-01", "2027-03-02");
-        house.pay(id, "ann");
-        answers.remove("POST /v1/reservations " + house.pay(id, "ann").split(" ", 2)[0]);
-        List.of("cancel", "erase-guest")
-                .forEach(action -> answers.remove(
-                        House.ACTION + action + " " + house.act(id, action).split(" ", 2)[0]));
-        // The list that a removal answers with is empty, so its items have no members to meet.
-        answers.removeIf(name -> name.startsWith("DELETE /v1/hotels/{hotel_id}/taxes taxes "));
-        for (int seed = 1; seed <= 90 && !(events.isEmpty() && answers.isEmpty()); seed++) {
-            String chosen = CHOICES.get(seed % CHOICES.size());
-            events.removeAll(FeatureContract.eventsMet(feature, chosen, seed, 900));
-            answers.removeAll(FeatureContract.answersMet(feature, chosen, seed, 900));
-        }
-        assertEquals(Set.of(), events);
-        assertEquals(Set.of(), answers);
-    }
-
-    /** The events of stays in both formats. */
-    static List<Event<?>> eventsOfPaidStays() {
-        Inn inn = new Inn(0);
-        for (int format = 3; format <= 4; format++) {
-            inn.client.format = format;
-            inn.draft(5, 6, 1);
-            inn.act("change", "change_id", "a" + format, "rooms", 2L);
-            inn.pay("account_id", "ann");
-            inn.act("cancel");
-            inn.draft(0, 1, 1);
-            inn.pay("return_url", Inn.URL);
-            inn.charge(inn.id + "-1");
-        }
-        inn.act("change", "change_id", "b", "rooms", 2L, "account_id", "ann");
-        inn.act("check-in");
-        inn.act("check-out");
-        inn.client.node.pass(Duration.ZERO);
-        inn.simulate(inn.id + "-1", "refunds_fail");
-        inn.act("cancel", "by", "hotel");
-        inn.act("refund");
-        inn.act("erase-guest");
-        inn.draft(5, 6, 1, "user", "ann");
-        return inn.client.node.log;
-    }
-
-    private Set<String> answersOfTaxedStays() {
+    void taxedStaysKeepTheContract() {
         ScriptedRun run = new ScriptedRun(feature);
         Map<String, String> guest = Map.of("name", "Bo", "email", "bo@example.org");
         String hotel = "/v1/hotels/{hotel_id}";
@@ -151,7 +92,7 @@ class HotelContractTest {
         assertEquals(
                 List.of(),
                 run.call("DELETE " + hotel + "/taxes", "hotel_id", "h").get("taxes"));
-        return run.answersMet();
+        run.checkReplay();
     }
 
     private static Object draft(ScriptedRun run, Map<String, String> guest, Object... more) {

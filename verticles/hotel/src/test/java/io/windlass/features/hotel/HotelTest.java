@@ -98,6 +98,7 @@ class HotelTest {
         assertTrue(house.draft(FIRST, "2027-03-02").contains("closed_to_departure"));
         change(Map.of("stop_sell", true));
         assertTrue(house.draft(FIRST, FOURTH).contains("stop_sell"));
+        House.has(availability(), "'restricted':'stop_sell'");
     }
 
     @Test

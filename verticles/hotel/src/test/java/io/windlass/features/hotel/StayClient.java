@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.SharingFeature;
+import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
@@ -76,7 +77,8 @@ final class StayClient {
             raw.put((String) fields[next], fields[next + 1]);
         }
         ReadRequest request = (ReadRequest) good(ReadRequest.read(0, currencies, served.endpoint.fields(), raw));
-        return serve(node.hosts.get(served.host), served.endpoint, request.inFormat(format));
+        Answer answer = serve(node.hosts.get(served.host), served.endpoint, request.inFormat(format));
+        return Conformance.checked(served.endpoint, answer);
     }
 
     private static <S> SharedTable shared(StayPartition.Hosted<S> wallet) {

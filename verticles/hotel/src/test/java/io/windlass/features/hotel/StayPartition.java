@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.feature.contract.Coverage;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Command;
@@ -51,24 +52,39 @@ final class StayPartition {
             this.decided = feature.state(tables.decided());
         }
 
-        /** Decides and commits a command; a duplicate gets an empty answer. */
+        /** Decides and commits a command; a duplicate gets the answer of its first event. */
         Answer submit(Command<S> command) {
             tables.ageing().decided().clear();
             command.touch(decided);
             command.touchBehind(decided);
             Outcome<S> outcome =
                     aged.read(tables.ageing().decided(), () -> feature.decide(command, decided, moment(1)));
-            if (!(outcome instanceof Outcome.Logged<S> logged)) {
-                return outcome instanceof Outcome.Answered<S> answered ? answered.answer() : Answer.done();
+            if (outcome instanceof Outcome.Recalled<S> recalled) {
+                return recall(recalled.sequence());
             }
-            for (Event<S> event : logged.events()) {
+            if (!(outcome instanceof Outcome.Logged<S> logged)) {
+                return ((Outcome.Answered<S>) outcome).answer();
+            }
+            return apply(logged.events());
+        }
+
+        /** Applies and commits events; returns the answer of the last. */
+        Answer apply(List<Event<S>> events) {
+            for (Event<S> event : events) {
                 log.add(event);
                 event.evolve(decided, moment(0));
+                Coverage.SUITE.applied(feature, event.type());
             }
-            Answer answer = logged.events().get(logged.events().size() - 1).answer(decided, moment(0));
+            Answer answer = events.get(events.size() - 1).answer(decided, moment(0));
             tables.seal();
             tables.commit();
             return answer;
+        }
+
+        @SuppressWarnings("unchecked")
+        private Answer recall(long sequence) {
+            Event<S> first = (Event<S>) log.get((int) sequence - 1);
+            return read(rows -> first.answer(rows, new Moment(partition, sequence, nowNanos)));
         }
 
         <T> T read(Function<S, T> reader) {

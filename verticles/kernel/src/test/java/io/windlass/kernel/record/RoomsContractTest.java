@@ -1,6 +1,5 @@
 package io.windlass.kernel.record;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
@@ -9,7 +8,6 @@ import io.windlass.kernel.record.rooms.RoomsFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A feature built from annotated records obeys the contract of all features. */
@@ -22,12 +20,6 @@ class RoomsContractTest {
     void aFeatureOfDescribedRecordsKeepsTheContract(long seed) {
         FeatureContract.check(feature, seed, STEPS);
         FeatureContract.checkAgeing(feature, seed, STEPS);
-    }
-
-    @Test
-    void aRunMeetsAllEventsAndAnswers() {
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 13, STEPS));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 13, STEPS));
     }
 
     @Test

@@ -170,6 +170,7 @@ class LifecycleTest {
     void textsStayUntilTheyAreClearedOrThePlayerIsRemoved(String partition) {
         open("partition", partition, "operator", "best");
         report("u1", 5, "name", "<Ann>", "metadata", Map.of("car", "red"));
+        has(call("GET /v1/leaderboards/{id}/users/{user}", "user", "u1"), "'metadata':{'car':'red'}");
         report("u1", 6);
         has(call(TOP), "'name':'<Ann>'}");
         report("u1", 6, "metadata", Map.of("car", "red"));

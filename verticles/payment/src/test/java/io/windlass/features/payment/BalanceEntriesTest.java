@@ -200,6 +200,24 @@ class BalanceEntriesTest {
     }
 
     @Test
+    void aRepeatedPayoutResumesATransferThatWasGivenUp() {
+        payOut();
+        read(List.of());
+        payouts();
+        shop.answer("transfer", CallResult.failed("lost"));
+        shop.pass(Duration.ofHours(21));
+        shop.answer("transfer", CallResult.failed("lost"));
+        assertHas(payouts(), "PROCESSING");
+        payOut();
+        shop.assertLogged(PayoutEvent.TransferResumed.class);
+        // Stripe may have forgotten the idempotency key, so the node first looks for the transfer.
+        Map<String, Object> made = Map.of("id", "tr_1", "metadata", Map.of("payout_id", "out-1"));
+        HttpCall lookUp = shop.answer("transfer", StripeModel.ok(Map.of("data", List.of(made))));
+        assertEquals("GET", lookUp.method());
+        assertHas(payouts(), "PAID");
+    }
+
+    @Test
     void aKeyOfAnotherAccountMovesNoMoney() {
         Shop own = new Shop(Shop.STRIPE);
         own.call("PUT /v1/psp/stripe", "secret_key", "sk_test_a");
@@ -264,6 +282,9 @@ class BalanceEntriesTest {
         shop.answer("dispute", StripeModel.ok(dispute));
         shop.assertLogged(EntryEvent.EvidenceDueNoted.class);
         assertHas(shop.call("GET /v1/disputes"), "'evidence_due_at':'2027-01-16T08:00");
+        assertHas(
+                shop.call("GET /v1/disputes/{dispute_id}", "dispute_id", "dp_1"),
+                "'evidence_due_at':'2027-01-16T08:00");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.contract.Aged;
+import io.windlass.kernel.feature.contract.Coverage;
 import io.windlass.kernel.feature.contract.OptionalParts;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
@@ -105,6 +106,7 @@ public final class MoneyPartition {
             replays.add(
                     other -> (feature instanceof PaymentFeature ? other.payments : other.wallet).apply(event, moment));
             ((Event<S>) event).evolve(decided, moment);
+            Coverage.SUITE.applied(feature, event.type());
         }
 
         /** Runs a reader of committed rows, also of those in files. */

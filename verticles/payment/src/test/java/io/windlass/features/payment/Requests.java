@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.PageFeature;
+import io.windlass.kernel.feature.contract.Conformance;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
@@ -115,7 +116,7 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                 ReadRequest.read(0, partition.wallet.shared(), endpoint.fields(), raw),
                 request -> serve(endpoint.verb(), request));
         partition.commit();
-        return answer;
+        return Conformance.checked(endpoint, answer);
     }
 
     Answer serve(Verb<S> verb, Request request) {

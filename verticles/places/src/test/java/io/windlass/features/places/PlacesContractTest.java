@@ -1,6 +1,5 @@
 package io.windlass.features.places;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
@@ -8,7 +7,6 @@ import io.windlass.kernel.feature.contract.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PlacesContractTest {
@@ -29,11 +27,5 @@ class PlacesContractTest {
     @Test
     void eventsAreReadAsTheyWereEverWritten() throws IOException {
         GoldenEvents.check(feature, Path.of("src/test/resources/golden/places/events.txt"));
-    }
-
-    @Test
-    void aRunMeetsAllThereIs() {
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 1, 2_000));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 1, 2_000));
     }
 }

@@ -92,6 +92,22 @@ class KeysTest {
                 .endsWith("\"next_cursor\":\"%016x\"}".formatted(8)));
     }
 
+    @Test
+    void theFirstTokenSecretStays() {
+        called.live().submit(new KeysCommand.SetTokenSecret("first"));
+        called.live().submit(new KeysCommand.SetTokenSecret("second"));
+        assertEquals("first", called.live().decided().head().secret());
+    }
+
+    @Test
+    void theAuditTrailListsTheNewestActionFirst() {
+        called.live().submit(new KeysCommand.RecordAction(0, "k", "PUT /older", 201));
+        called.live().submit(new KeysCommand.RecordAction(0, "k", "PUT /newer", 200));
+        called.live().commitAll();
+        String trail = called.call("GET /v1/audit/actions");
+        assertTrue(trail.matches(".*/newer.*/older.*"), trail);
+    }
+
     private String create() {
         return called.call("POST /v1/keys", "name", "grafana", "grants", List.of("metrics:read"));
     }

@@ -1,6 +1,5 @@
 package io.windlass.features.webhooks;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
@@ -36,10 +35,8 @@ class WebhooksContractTest {
     }
 
     @Test
-    void aRunMeetsAllThereIs() {
-        ScriptedRun script = deliverInBothFormats();
-        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, script.eventsMet()::contains));
-        assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 30, 2_000, script.answersMet()::contains));
+    void deliveriesKeepTheContract() {
+        deliverInBothFormats().checkReplay();
     }
 
     /** Random requests make no deliveries, which need a feed or format 3. */

@@ -32,7 +32,6 @@ import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,13 +193,12 @@ public final class PartitionedWallet {
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
         Request request = ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw))).inFormat(format);
+        return Conformance.checked(found, serve(found, request));
+    }
+
+    private Answer serve(Endpoint<Wallets> found, Request request) {
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
-            Answer answer = submit(good(submit.reader().read(request)));
-            if (answer instanceof Answer.Accepted accepted) {
-                assertTrue(submit.successes().contains(accepted.success()), endpoint);
-                Conformance.check(endpoint, submit.result(), accepted.document(), new HashSet<>());
-            }
-            return answer;
+            return submit(good(submit.reader().read(request)));
         }
         if (found.verb() instanceof Verb.Run<Wallets> run) {
             return Plans.run(good(run.reader().read(request)).begin(partitions), group, this::submit);

@@ -25,4 +25,10 @@ class WalletContractTest {
         FeatureContract.checkNumbers(List.of(feature));
         FeatureContract.checkExamples(feature);
     }
+
+    /** Among all endpoints, a capture seldom finds its hold. */
+    @Seeds(3)
+    void holdsKeepTheContract(long seed) {
+        FeatureContract.check(feature, "/v1/accounts/[^/]+|/v1/holds|/v1/holds/.*/capture", seed, 2_000);
+    }
 }

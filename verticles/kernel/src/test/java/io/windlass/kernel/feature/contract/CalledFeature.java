@@ -37,9 +37,11 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
         }
         Endpoint<S> found = endpoint(endpoint);
         Read<Request> read = ReadRequest.read(0, live.shared(), found.fields(), raw);
-        return read instanceof Read.Bad<Request> bad
-                ? bad.why()
-                : call(found.verb(), ((ReadRequest) ((Read.Good<Request>) read).value()).inFormat(live.format));
+        if (read instanceof Read.Bad<Request> bad) {
+            return bad.why();
+        }
+        Request request = ((ReadRequest) ((Read.Good<Request>) read).value()).inFormat(live.format);
+        return Conformance.checked(found, call(found.verb(), request));
     }
 
     private Answer call(Verb<S> verb, Request request) {

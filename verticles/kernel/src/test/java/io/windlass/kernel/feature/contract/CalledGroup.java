@@ -57,7 +57,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
         Read<Request> read = ReadRequest.read(0, partitions.get(0).shared(), endpoint.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()
-                : call(endpoint.verb(), ((Read.Good<Request>) read).value());
+                : Conformance.checked(endpoint, call(endpoint.verb(), good(read)));
     }
 
     private Answer call(Verb<S> verb, Request request) {

@@ -3,13 +3,18 @@ package io.windlass.kernel.feature.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Fails unless a document has the members that were declared for it, and no others. */
@@ -25,13 +30,27 @@ public final class Conformance implements DocumentWriter {
         this.met = met;
     }
 
+    /** Compares an answer with the declaration of its endpoint, adds it to the {@link Coverage}, and returns it. */
+    public static Answer checked(Endpoint<?> endpoint, Answer answer) {
+        if (answer instanceof Answer.Accepted accepted) {
+            Verb.Single<?> verb = (Verb.Single<?>) endpoint.verb();
+            String route = route(endpoint);
+            assertTrue(verb.successes().contains(accepted.success()), () -> route + " came to " + accepted.success());
+            Set<String> met = new TreeSet<>();
+            met.add(route + " " + accepted.success());
+            check(route, verb.result(), accepted.document(), met);
+            met.forEach(Coverage.SUITE::add);
+        }
+        return answer;
+    }
+
     /**
      * Compares a document with its declaration.
      *
      * @param where names the document in the failure and in {@code met}
      * @param met collects the paths of the optional members that are present
      */
-    public static void check(String where, Result result, Document document, Set<String> met) {
+    static void check(String where, Result result, Document document, Set<String> met) {
         Conformance conformance = new Conformance(where, result, met);
         document.write(conformance);
         for (Result.Member member : result.members()) {
@@ -41,18 +60,24 @@ public final class Conformance implements DocumentWriter {
         }
     }
 
-    /** The paths of the optional members of a declaration. */
-    static Set<String> optional(String where, Result result) {
-        Set<String> paths = new TreeSet<>();
+    static String route(Endpoint<?> endpoint) {
+        return endpoint.method() + " " + endpoint.path();
+    }
+
+    /** The paths of the optional members of a declaration, each with a name that is the same in every route. */
+    static Map<String, String> optional(String where, Result result) {
+        List<String> document =
+                result.members().stream().map(Result.Member::name).toList();
+        Map<String, String> paths = new TreeMap<>();
         for (Result.Member member : result.members()) {
             String path = where + " " + member.name();
             if (member.presence() != Result.Presence.ALWAYS) {
-                paths.add(path);
+                paths.put(path, member.name() + " of " + document);
             }
             if (member.shape() instanceof Result.Many many) {
-                paths.addAll(optional(path, many.item()));
+                paths.putAll(optional(path, many.item()));
             } else if (member.shape() instanceof Result.One one) {
-                paths.addAll(optional(path, one.item()));
+                paths.putAll(optional(path, one.item()));
             }
         }
         return paths;

@@ -32,7 +32,9 @@ class ConformanceTest {
             out.list("rows", List.of(row -> row.flag("open", false)));
         });
         assertEquals(Set.of("body sum"), met);
-        assertEquals(Set.of("body count", "body sum", "body code"), Conformance.optional("body", BODY));
+        assertEquals(
+                Set.of("body count", "body sum", "body code"),
+                Conformance.optional("body", BODY).keySet());
     }
 
     @Test

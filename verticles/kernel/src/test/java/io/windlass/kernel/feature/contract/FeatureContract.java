@@ -11,7 +11,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.FastReplayFeature;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.Command;
@@ -19,16 +18,11 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.SavedTables;
 import io.windlass.kernel.table.Tables;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,13 +49,6 @@ import java.util.stream.Stream;
 public final class FeatureContract {
     private static final int DAY_STEPS = 20;
     private static final long DAY_NANOS = 86_400_000_000_000L;
-
-    private static final Map<Run, Coverage> COVERED = new HashMap<>();
-
-    private record Run(Feature<?> feature, long seed, int steps) {}
-
-    /** The names of the events, and the kinds of answers, that a run has met. */
-    private record Coverage(Set<String> events, Set<String> answers) {}
 
     private FeatureContract() {}
 
@@ -112,22 +99,25 @@ public final class FeatureContract {
 
     /** Runs {@code steps} random requests; returns the run with everything committed. */
     public static <S> LiveRun<S> check(Feature<S> feature, long seed, int steps) {
-        return check(feature, feature.endpoints(), seed, steps, new TreeSet<>());
+        return check(feature, ".*", seed, steps);
     }
 
-    private static <S> LiveRun<S> check(
-            Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps, Set<String> answersMet) {
+    /** Like the other {@code check}, with requests only to the endpoints whose path matches {@code paths}. */
+    public static <S> LiveRun<S> check(Feature<S> feature, String paths, long seed, int steps) {
+        List<Endpoint<S>> endpoints = feature.endpoints().stream()
+                .filter(one -> Conformance.route(one).matches("\\w+ (" + paths + ")"))
+                .toList();
         Random random = new Random(seed);
         RequestGenerator generator = new RequestGenerator(feature, seed);
         LiveRun<S> live = new LiveRun<>(feature);
         PackedContract<S> packed = new PackedContract<>(feature, live, generator, seed);
         for (int i = 0; i < steps; i++) {
-            packed.step(answersMet);
+            packed.step();
             Endpoint<S> endpoint = endpoints.get(random.nextInt(endpoints.size()));
-            if (endpoint.verb() instanceof Verb.Single<S> verb) {
+            if (endpoint.verb() instanceof Verb.Single<S>) {
                 call(live, generator, endpoint).ifPresent(answer -> {
-                    conforms(endpoint, verb, answer, answersMet);
-                    learn(generator, endpoint, answer);
+                    JsonText.of(answer);
+                    learn(generator, endpoint, Conformance.checked(endpoint, answer));
                 });
             }
             if (endpoint.verb() instanceof Verb.Watch<S> watch) {
@@ -172,88 +162,6 @@ public final class FeatureContract {
         return old.recallAll();
     }
 
-    /** The names of the events that {@code runs} runs of {@link #check} never produced. */
-    public static <S> Set<String> eventsNotMet(Feature<S> feature, int runs, int steps) {
-        return eventsNotMet(feature, runs, steps, name -> false);
-    }
-
-    /** Leaves out the names that match {@code isExempt}, so that no run waits for them. */
-    public static <S> Set<String> eventsNotMet(Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
-        Set<String> missing = new TreeSet<>();
-        feature.events().forEach(type -> missing.add(type.name()));
-        missing.removeIf(isExempt);
-        for (long seed = 1; seed <= runs && !missing.isEmpty(); seed++) {
-            missing.removeAll(eventsMet(feature, seed, steps));
-        }
-        return missing;
-    }
-
-    /** Checks the run of {@code seed} and returns the names of its events. */
-    public static <S> Set<String> eventsMet(Feature<S> feature, long seed, int steps) {
-        return coverage(feature, seed, steps).events();
-    }
-
-    /** Like {@link #eventsMet}, with requests to the endpoints whose path matches {@code paths}. */
-    public static <S> Set<String> eventsMet(Feature<S> feature, String paths, long seed, int steps) {
-        return cover(feature, paths, seed, steps).events();
-    }
-
-    private static <S> Coverage cover(Feature<S> feature, String paths, long seed, int steps) {
-        var all = feature.endpoints().stream().filter(e -> name(e).matches("\\w+ (" + paths + ")"));
-        return cover(feature, all.toList(), seed, steps);
-    }
-
-    /** Like {@link #eventsMet(Feature, String, long, int)}, for the kinds of answers. */
-    public static <S> Set<String> answersMet(Feature<S> of, String paths, long seed, int steps) {
-        return cover(of, paths, seed, steps).answers();
-    }
-
-    /** Checks the run of {@code seed}, unless an earlier question about it has done so. */
-    private static <S> Coverage coverage(Feature<S> feature, long seed, int steps) {
-        return COVERED.computeIfAbsent(
-                new Run(feature, seed, steps), run -> cover(feature, feature.endpoints(), seed, steps));
-    }
-
-    private static <S> Coverage cover(Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps) {
-        Coverage met = new Coverage(new TreeSet<>(), new TreeSet<>());
-        LiveRun<S> live = check(feature, endpoints, seed, steps, met.answers());
-        List<LiveRun.Entry> entries = new ArrayList<>(live.log());
-        live.neighbour().ifPresent(other -> entries.addAll(other.log()));
-        entries.forEach(entry -> met.events().add(live.type(entry).name()));
-        return met;
-    }
-
-    /** The declared kinds of success and optional members that no run produced. */
-    public static <S> Set<String> answersNotMet(Feature<S> feature, int runs, int steps) {
-        return answersNotMet(feature, runs, steps, name -> false);
-    }
-
-    /** Leaves out the names that match {@code isExempt}, so that no run waits for them. */
-    public static <S> Set<String> answersNotMet(Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
-        Set<String> missing = new TreeSet<>();
-        for (Endpoint<S> endpoint : feature.endpoints()) {
-            if (endpoint.verb() instanceof Verb.Single<S> verb && !(endpoint.verb() instanceof Verb.AtDesk<S>)) {
-                missing.addAll(Conformance.optional(name(endpoint), verb.result()));
-                verb.successes().forEach(kind -> missing.add(name(endpoint) + " " + kind));
-            }
-        }
-        missing.removeIf(isExempt);
-        for (long seed = 1; seed <= runs && !missing.isEmpty(); seed++) {
-            missing.removeAll(coverage(feature, seed, steps).answers());
-        }
-        return missing;
-    }
-
-    /** The cases of packed commands that {@code runs} runs never produced. */
-    public static <S> Set<String> packedNotMet(Feature<S> feature, int runs, int steps) {
-        Set<String> missing = new TreeSet<>();
-        PackedFeature.packedOf(feature).forEach(kind -> missing.addAll(PackedContract.cases(kind)));
-        for (long seed = 1; seed <= runs && !missing.isEmpty(); seed++) {
-            missing.removeAll(coverage(feature, seed, steps).answers());
-        }
-        return missing;
-    }
-
     private static <S> Optional<Answer> call(LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
         Optional<Answer> answer = answer(live, generator, endpoint);
         if (endpoint.method() != Endpoint.Method.GET
@@ -285,24 +193,10 @@ public final class FeatureContract {
                 : Optional.empty();
     }
 
-    static void conforms(Endpoint<?> endpoint, Verb.Single<?> verb, Answer answer, Set<String> met) {
-        JsonText.of(answer);
-        if (answer instanceof Answer.Accepted accepted) {
-            Answer.Success kind = accepted.success();
-            assertTrue(verb.successes().contains(kind), () -> name(endpoint) + " came to " + kind);
-            met.add(name(endpoint) + " " + kind);
-            Conformance.check(name(endpoint), verb.result(), accepted.document(), met);
-        }
-    }
-
     private static void learn(RequestGenerator generator, Endpoint<?> endpoint, Answer answer) {
         if (answer instanceof Answer.Accepted accepted && endpoint.verb() instanceof Verb.Submit) {
             generator.learn(endpoint, accepted.document());
         }
-    }
-
-    private static String name(Endpoint<?> endpoint) {
-        return endpoint.method() + " " + endpoint.path();
     }
 
     private static void move(LiveRun<?> live, Random random) {

@@ -386,6 +386,7 @@ public final class LiveRun<S> {
             byte[] bytes = messages.roundTrip(event.compact());
             assertEquals(event, event.compact().expanded(readOnly), "the compact form loses something");
             event.evolve(decided, moment);
+            Coverage.SUITE.applied(feature, event.compact().type());
             last = event.answer(readOnly, moment);
             log.add(new Entry(event.compact().type(), bytes, moment, JsonText.of(last)));
         }

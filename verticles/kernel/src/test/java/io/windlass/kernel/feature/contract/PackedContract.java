@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 
 /**
  * The contract of every kind of packed command, checked without knowledge of its layout.
@@ -41,13 +40,13 @@ final class PackedContract<S> {
         PackedFeature.packedOf(feature).forEach(kind -> kinds.add(new PackedGenerator<>(kind, live, random)));
     }
 
-    /** The cases that a run must cover for a kind of packed command. */
+    /** The cases that the tests must cover for a kind of packed command. */
     static List<String> cases(PackedKind<?> kind) {
         return List.of(kind.number() + " packed usual", kind.number() + " packed again");
     }
 
     /** Sends some commands of each kind. */
-    void step(Set<String> met) {
+    void step() {
         for (PackedGenerator<S> generator : kinds) {
             PackedKind<S> kind = generator.kind();
             int tenant = random.nextInt(8) == 0 ? OTHER_TENANT : 0;
@@ -57,18 +56,19 @@ final class PackedContract<S> {
             Packed<S> packed = open(kind, caller, commands);
             for (int i = 0; i < packed.count(); i++) {
                 assertPartitioned(packed, i);
-                send(kind, caller, commands, packed, i, met);
+                send(kind, caller, commands, packed, i);
             }
         }
     }
 
-    private void send(
-            PackedKind<S> kind, Packed.Caller caller, byte[] commands, Packed<S> packed, int index, Set<String> met) {
+    private void send(PackedKind<S> kind, Packed.Caller caller, byte[] commands, Packed<S> packed, int index) {
         int before = live.log().size();
         boolean isUsual = live.submit(packed, index);
         byte[] first = result(kind, packed, index);
         if (live.log().size() > before) {
-            met.add(isUsual ? cases(kind).get(0) : "packed by an object");
+            if (isUsual) {
+                Coverage.SUITE.add(cases(kind).get(0));
+            }
             Packed<S> asObject = open(kind, caller, commands);
             LiveRun.Entry entry = live.log().get(live.log().size() - 1);
             Answer answer = live.event(entry).answer(live.decided(), entry.moment());
@@ -78,7 +78,7 @@ final class PackedContract<S> {
         Packed<S> again = open(kind, caller, commands);
         live.submit(again, index);
         if (live.isReplayed()) {
-            met.add(cases(kind).get(1));
+            Coverage.SUITE.add(cases(kind).get(1));
             assertTrue(bitsBetween(first, result(kind, again, index)) <= 1, "another result");
         }
     }

@@ -3,20 +3,14 @@ package io.windlass.kernel.feature.contract;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Command;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Chosen requests, for the answers that random ones seldom reach. Each answer is held to its declaration. */
 public final class ScriptedRun {
     private final CalledFeature<?> feature;
-    private final Set<String> answersMet = new TreeSet<>();
 
     public ScriptedRun(Feature<?> feature) {
         this(new CalledFeature<>(feature));
@@ -30,8 +24,6 @@ public final class ScriptedRun {
     public Map<String, Object> call(String endpoint, Object... fields) {
         Answer answer = feature.answer(endpoint, fields);
         Answer.Accepted accepted = assertInstanceOf(Answer.Accepted.class, answer, () -> JsonText.of(answer));
-        Endpoint<?> called = feature.endpoint(endpoint);
-        FeatureContract.conforms(called, (Verb.Single<?>) called.verb(), answer, answersMet);
         return Members.of(accepted.document());
     }
 
@@ -41,24 +33,18 @@ public final class ScriptedRun {
         assertInstanceOf(Answer.Accepted.class, ((LiveRun<S>) feature.live()).submit(command));
     }
 
-    /** The kinds of success and the optional members so far, named as {@link FeatureContract#answersNotMet} does. */
-    public Set<String> answersMet() {
-        return answersMet;
-    }
-
     /** Advances time and runs the commands that become due. */
     public void pass(Duration time) {
         feature.pass(time);
     }
 
-    /** Checks the replay of the log so far, and returns the names of its events. */
-    public Set<String> eventsMet() {
-        return eventsMet(feature.live());
+    /** Checks the replay of the log so far. */
+    public void checkReplay() {
+        checkReplay(feature.live());
     }
 
-    private static <S> Set<String> eventsMet(LiveRun<S> live) {
+    private static <S> void checkReplay(LiveRun<S> live) {
         live.commitAll();
         FeatureContract.checkReplay(live.feature(), live, live.log().size() / 2);
-        return live.log().stream().map(entry -> live.type(entry).name()).collect(Collectors.toSet());
     }
 }

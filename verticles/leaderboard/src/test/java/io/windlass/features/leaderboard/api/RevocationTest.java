@@ -42,6 +42,16 @@ class RevocationTest {
     }
 
     @Test
+    void theTrailAndTheExportShowThatNoScoreIsLeft() {
+        boards.call("POST " + BOARD + "/scores", "id", "chess", "user", "cheater", "delta", 1L, "name", "Eve");
+        revoke("1:2");
+        String trail = boards.call("GET " + BOARD + "/revocations", "id", "chess");
+        assertTrue(trail.contains("\"score\":null,\"subscore\":null"), trail);
+        String export = boards.call("GET /v1/users/{user_id}/scores", "user_id", "cheater");
+        assertTrue(export.contains("\"score\":null") && export.contains("Eve"), export);
+    }
+
+    @Test
     void fromTheBeginningNothingIsLeft() {
         String answer = revoke("1:0");
         assertTrue(answer.contains("\"score\":null"), answer);

@@ -60,6 +60,17 @@ class SandboxTest {
     }
 
     @Test
+    void onlyASignedWebhookBooksTheCharge() {
+        String secret = shop.committed().payment(Shop.id("p-1")).checkout().secret();
+        for (String key : List.of("another", secret)) {
+            shop.submit(new ProviderCommand.TakeNotice(
+                    Shop.id("p-1"), PAID, "1.{}", ProviderCommand.TakeNotice.sign(key, "1.{}")));
+            assertEquals(
+                    key.equals(secret), shop.committed().payment(Shop.id("p-1")).isBooked());
+        }
+    }
+
+    @Test
     void slowAndLateWebhooksWait() {
         assertEquals(List.of(PROCESSING, PAID), webhooks(0));
         assertEquals(List.of(), webhooks(2, Fault.SLOW));
