@@ -1,6 +1,5 @@
 package io.windlass.server;
 
-
 import io.windlass.base.wire.Id128;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.refunds.RefundCommand;

@@ -1,6 +1,5 @@
 package io.windlass.kernel.record;
 
-
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.Seeds;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,6 +51,19 @@ class AlertsTest {
         String entries = called.call("GET /v1/alert-entries/{place}", "place", 0L);
 
         assertTrue(!entries.contains("\"name\":\"a\"") && entries.contains("\"name\":\"b\""));
+    }
+
+    @Test
+    void aChangeOfNewerEntriesGivesTheSameRows() {
+        change(null, List.of(entry("silence", "a", "{}")));
+        LiveRun<Alerts> plain = called.live();
+        var event = (AlertsEvent.EntriesChanged) plain.event(plain.log().get(0));
+        LiveRun<Alerts> newer = new LiveRun<>(feature);
+
+        newer.submit(new AlertsCommand.ChangeNewerEntries(event.cause()));
+        newer.commitAll();
+
+        assertEquals(plain.tables().digest(), newer.tables().digest());
     }
 
     @Test

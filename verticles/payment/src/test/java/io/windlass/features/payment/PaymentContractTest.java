@@ -1,6 +1,5 @@
 package io.windlass.features.payment;
 
-
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;

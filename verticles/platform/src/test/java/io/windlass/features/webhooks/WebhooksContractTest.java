@@ -1,6 +1,5 @@
 package io.windlass.features.webhooks;
 
-
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;

@@ -172,9 +172,9 @@ public final class LiveRun<S> {
 
     /**
      * Decides a packed command as the kernel does, and checks that the outcome equals that of the
-     * command object. Returns whether it took the fast path, which creates no object.
+     * command object.
      */
-    public boolean submit(Packed<S> packed, int index) {
+    public void submit(Packed<S> packed, int index) {
         Moment moment = next();
         aged.fetch(tables.ageing().decided(), () -> {
             packed.touch(readOnly, index);
@@ -193,13 +193,13 @@ public final class LiveRun<S> {
             packed.logged(index, event, moment);
             submit(command);
             assertArrayEquals(log.get(log.size() - 1).bytes(), written.toBytes(), "not the usual bytes");
+            Coverage.SUITE.add(PackedContract.fastPath(packed));
         } else if (read instanceof Read.Good<Command<S>> good) {
             Answer answer = submit(good.value());
             packed.answered(index, answer, replayed);
         } else {
             packed.answered(index, ((Read.Bad<Command<S>>) read).why(), false);
         }
-        return usual.isPresent();
     }
 
     /** The outcome that a command would have now. */

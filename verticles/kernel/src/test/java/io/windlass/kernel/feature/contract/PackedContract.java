@@ -42,7 +42,16 @@ final class PackedContract<S> {
 
     /** The cases that the tests must cover for a kind of packed command. */
     static List<String> cases(PackedKind<?> kind) {
-        return List.of(kind.number() + " packed usual", kind.number() + " packed again");
+        Packed<?> sample = open(kind, new Packed.Caller(0, true), new byte[kind.commandBytes()]);
+        return List.of(fastPath(sample), repetition(sample));
+    }
+
+    static String fastPath(Packed<?> packed) {
+        return packed.getClass().getSimpleName() + " on the fast path";
+    }
+
+    private static String repetition(Packed<?> packed) {
+        return packed.getClass().getSimpleName() + " repeated";
     }
 
     /** Sends some commands of each kind. */
@@ -63,12 +72,9 @@ final class PackedContract<S> {
 
     private void send(PackedKind<S> kind, Packed.Caller caller, byte[] commands, Packed<S> packed, int index) {
         int before = live.log().size();
-        boolean isUsual = live.submit(packed, index);
+        live.submit(packed, index);
         byte[] first = result(kind, packed, index);
         if (live.log().size() > before) {
-            if (isUsual) {
-                Coverage.SUITE.add(cases(kind).get(0));
-            }
             Packed<S> asObject = open(kind, caller, commands);
             LiveRun.Entry entry = live.log().get(live.log().size() - 1);
             Answer answer = live.event(entry).answer(live.decided(), entry.moment());
@@ -78,7 +84,7 @@ final class PackedContract<S> {
         Packed<S> again = open(kind, caller, commands);
         live.submit(again, index);
         if (live.isReplayed()) {
-            Coverage.SUITE.add(cases(kind).get(1));
+            Coverage.SUITE.add(repetition(again));
             assertTrue(bitsBetween(first, result(kind, again, index)) <= 1, "another result");
         }
     }
