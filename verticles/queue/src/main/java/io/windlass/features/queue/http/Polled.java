@@ -20,7 +20,7 @@ record Polled(
             @Property(value = "The delivery count.", example = "1")
             int delivery,
 
-            @Property(value = "Acknowledges it.", example = "orders-0-0-1")
+            @Property(value = "Acknowledges it.", example = "orders-0-0-1", min = 1, max = ReceiptsType.CHARS_MAX)
             String receipt) {
         /** Returns a copy whose receipt ends in the number of its poll. */
         Given numbered(long number) {

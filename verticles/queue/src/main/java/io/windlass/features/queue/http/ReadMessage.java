@@ -25,10 +25,10 @@ public record ReadMessage(
         @Property(name = "time", value = "The producer's timestamp.", example = "2026-11-22T09:00:00.000000000Z")
         long sentAtNanos,
 
-        @Property(value = "Its key.", example = "anna", type = LongText.class)
+        @Property(value = "Its key.", example = "anna", type = StoredText.class)
         Optional<String> key,
 
-        @Property(value = "The message.", example = "paid", type = LongText.class)
+        @Property(value = "The message.", example = "paid", type = StoredText.class)
         Optional<String> value,
 
         @Property(value = "The message headers.", example = "{\"a\":\"b\"}", type = Headers.Type.class)

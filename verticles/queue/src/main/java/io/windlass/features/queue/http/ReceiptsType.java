@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A list of receipts, which are longer than the longest name of a topic. */
 final class ReceiptsType implements FieldType<List<String>> {
-    private static final int CHARS_MAX = 300;
+    static final int CHARS_MAX = 300;
     private static final int COUNT_MAX = 1_000;
     private static final FieldType<List<String>> TEXTS = FieldTypes.list(FieldTypes.words(CHARS_MAX), COUNT_MAX);
 
