@@ -10,7 +10,8 @@ import java.nio.file.Path;
 public enum Release {
     FORMAT_1("ed1f3272", 1),
     FORMAT_2("14b101a8", 2),
-    FORMAT_3("80717638", 3);
+    FORMAT_3("80717638", 3),
+    FORMAT_4("2936e976", 4);
 
     private final String commit;
     private final int format;

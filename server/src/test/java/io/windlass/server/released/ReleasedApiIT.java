@@ -27,6 +27,7 @@ class ReleasedApiIT {
                         List.of(), ApiBreaks.between(ApiBreaks.releasedDocument(release), current), release.name());
             }
             Set<String> lost = classNames(ApiBreaks.releasedDocument(Release.FORMAT_3));
+            lost.addAll(classNames(ApiBreaks.releasedDocument(Release.FORMAT_4)));
             lost.removeAll(classNames(current));
             assertEquals(Set.of(), lost);
         }

@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * write that is sent again gets its first answer, but for the rank, which is that of today. Format
  * 1 has a snapshot, files of old ids, accounts in all states, and leaderboards with a revocation.
  * Format 2 has the same on three partitions, and data of every other system. Format 3 adds a
- * dispute, a changed stay, taxes, an ended season and a compacted topic.
+ * dispute, a changed stay, taxes, an ended season and a compacted topic. Format 4 adds a reference, a
+ * sweep, legs by percent, a leaderboard by score range, an invitation, and two groups that have split.
  */
 @Tag("quick")
 class ReleasedDataIT {
@@ -60,6 +61,32 @@ class ReleasedDataIT {
     @Test
     void theThirdFormatReadsAsItDid() throws IOException {
         compare("/released/format-3", at("2026-12-29 05:30:00"), ReleasedDataIT::lasting);
+    }
+
+    @Test
+    void theFourthFormatReadsAsItDid() throws IOException {
+        compare("/released/format-4", at("2026-12-31 09:00:00"), ReleasedDataIT::lasting);
+    }
+
+    /** The node was restored from a backup, and killed with open Sagas. Its webhook lags, and a 410 has disabled it. */
+    @Test
+    void aKilledNodeOfTheFourthFormatFinishesItsSagasAndDeliveries() throws IOException {
+        JsonNode answers = open("/released/format-4-killed");
+        Launch launch = at("2026-12-31 11:45:00")
+                .with("http.keys=" + answers.get("http.keys").asText());
+        try (RunningServer server = start(launch);
+                TransferReceiver receiver = new TransferReceiver()) {
+            Client http = client(server, answers.get("owner").asText());
+            Await.untilAsserted(() -> http.get("/v1/audit/in-transit").has("/total", "0"));
+            compare(answers, http, ReleasedDataIT::lasting);
+            for (JsonNode key : answers.get("keys")) {
+                client(server, key.get(0).asText())
+                        .get("/v1/accounts/a0")
+                        .expect(key.get(1).asInt());
+            }
+            receiver.subscribe(http, "w");
+            receiver.await(answers.get("undelivered"));
+        }
     }
 
     /** Kafka's transactions are committed, aborted and open; a third of the payments is archived. */
@@ -88,7 +115,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2", "3", "3-keys"})
+    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed"})
     void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
         unpack("/released/format-" + format + ".zip");
         BackupProcess.replay("--data", data.toString(), "--diff").done();
@@ -96,7 +123,7 @@ class ReleasedDataIT {
 
     @Tag("release")
     @ParameterizedTest
-    @CsvSource({"1, 2026-12-26 07:00:00", "2, 2026-12-26 07:00:00", "3, 2026-12-29 05:30:00"})
+    @CsvSource({"1, 2026-12-26 07:00:00", "2, 2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00"})
     void itReadsTheSameAfterASplitAndTakesNewTransfers(String format, String time) throws Exception {
         JsonNode answers = open("/released/format-" + format);
         try (RunningServer server = start(at(time))) {
@@ -132,7 +159,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,2026-12-26 07:00:00", "3,2026-12-29 05:30:00"})
+    @CsvSource({"2,2026-12-26 07:00:00", "3, 2026-12-29 05:30:00", "4, 2026-12-31 09:00:00"})
     @Tag("release")
     void aReleasedQueueGainsLogs(String format, String time) throws IOException {
         JsonNode answers = open("/released/format-" + format);
@@ -198,7 +225,7 @@ class ReleasedDataIT {
             if (path.contains("/statement?") && cursor.isTextual()) {
                 assertEquals(
                         kept.apply(path, page(http, path, cursor)), kept.apply(path, page(http, path, whole)), path);
-                ((ObjectNode) now).put("next_cursor", withoutVersions(whole.asText()));
+                ((ObjectNode) now).put("next_cursor", releasedPart(whole.asText(), cursor.asText()));
             }
             checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
         }
@@ -263,11 +290,12 @@ class ReleasedDataIT {
         return actual;
     }
 
-    /** Like an answer, the cursor of a statement may grow, and changes none of its 41 released bytes. */
-    private static String withoutVersions(String cursor) {
+    /** Like an answer, the cursor of a statement may grow, and changes none of its released bytes. */
+    private static String releasedPart(String cursor, String released) {
+        int bytes = Base64.getUrlDecoder().decode(released).length;
         return Base64.getUrlEncoder()
                 .withoutPadding()
-                .encodeToString(Arrays.copyOf(Base64.getUrlDecoder().decode(cursor), 41));
+                .encodeToString(Arrays.copyOf(Base64.getUrlDecoder().decode(cursor), bytes));
     }
 
     private static JsonNode page(Client http, String path, JsonNode cursor) {
