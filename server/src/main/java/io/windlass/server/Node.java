@@ -114,7 +114,6 @@ final class Node {
         this.access = new NodeAccess(config, out, data::clusterId, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), registry);
-        engines.announce(service, features, metrics.outside());
         this.ports = ports();
         this.scrub = scrub();
     }

@@ -103,10 +103,7 @@ public record Replicas(
 
     /** The threads for all replicas; none has started. */
     ReplicaThreads threads(Consumer<Runnable> network) {
-        return new ReplicaThreads(
-                vertx,
-                name -> new RaftVerticle(
-                        name, machine, network, () -> service.format().inUse()));
+        return new ReplicaThreads(vertx, name -> new RaftVerticle(name, machine, network));
     }
 
     /** Chooses the loops of a group. A single node with one loop keeps all on it, since a second one costs speed. */

@@ -6,7 +6,6 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.RaiseFormat;
 import io.windlass.kernel.format.SplitState.InspectSplit;
@@ -52,9 +51,6 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         }
         if (!maker.service().isOpen()) {
             return later(Unavailable.Reason.STARTING, "the node is starting");
-        }
-        if (!maker.service().writes(FormatFeature.NEWEST)) {
-            return Future.succeededFuture(FormatFeature.TOO_NEW);
         }
         if (partitions.groups().stream().noneMatch(own -> own.kind() == group.kind())) {
             return refuse("group", name + " has no data yet: set groups." + name + ".partitions instead");
@@ -121,7 +117,7 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
     private Future<Answer> request(PartitionGroup group, Report now) {
         return each(
                 group,
-                new RaiseFormat(FormatFeature.NEWEST),
+                new RaiseFormat(maker.service().format().inUse()),
                 () -> submit(
                         group.first(),
                         new MarkSplit(now.attempt() + 1, Stage.REQUESTED, 2 * group.partitions()),

@@ -9,8 +9,6 @@ import io.windlass.edge.external.redis.RedisSink;
 import io.windlass.edge.node.hosting.SystemClock;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.wallet.WalletFeature;
-import io.windlass.features.webhooks.WebhooksFeature;
-import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EventSink;
 import io.windlass.kernel.spi.locations.Positions;
@@ -19,7 +17,6 @@ import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,7 +35,6 @@ public final class Engines {
     private final Optional<EventSink> mirror;
     private final QueueBackend queue;
     private final Supplier<List<Integer>> partitions;
-    private volatile IntFunction<Optional<EventSink>> webhooks = partition -> Optional.empty();
 
     /** Starts connecting in the background. */
     public Engines(NodeConfig config, Vertx vertx, NodeService service) {
@@ -64,20 +60,8 @@ public final class Engines {
     /** The engines that the events of a partition are sent to. */
     public List<EventSink> sinks(int partition) {
         return GroupKind.having(partition) == GroupKind.MONEY
-                ? Stream.of(ledger, business, webhooks.apply(partition))
-                        .flatMap(Optional::stream)
-                        .toList()
+                ? Stream.of(ledger, business).flatMap(Optional::stream).toList()
                 : Stream.of(kafka, mirror).flatMap(Optional::stream).toList();
-    }
-
-    /**
-     * Sends the wallet's business events to webhooks as well, if the node has both. Call before
-     * partitions start.
-     */
-    public void announce(NodeService service, List<Feature<?>> features, Outside outside) {
-        webhooks = partition -> find(features, WebhooksFeature.class)
-                .flatMap(hooks -> find(features, WalletFeature.class)
-                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, partition)));
     }
 
     static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {

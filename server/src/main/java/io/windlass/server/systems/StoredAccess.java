@@ -11,7 +11,6 @@ import io.windlass.features.keys.KeysFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.UserTable;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -60,9 +59,8 @@ final class StoredAccess implements KeyLog {
     }
 
     @Override
-    public Optional<UserTable> users() {
-        return Optional.ofNullable(service.shared(UserTable.class))
-                .or(() -> Optional.of(UserTable.EMPTY).filter(any -> service.writes(UserRoutes.FORMAT)));
+    public UserTable users() {
+        return Optional.ofNullable(service.shared(UserTable.class)).orElse(UserTable.EMPTY);
     }
 
     @Override

@@ -22,7 +22,9 @@ import java.util.function.ToLongFunction;
 
 /** Runs a {@link WebhookFeed} for each partition of money that this node leads, and has the meters of webhooks. */
 final class WebhookFeeds {
-    private static final int FORMAT = 4;
+    /** The number of the export that served webhooks in format 3. */
+    private static final int RETIRED_SINK = 3;
+
     private static final long PERIOD_NANOS = 100_000_000;
     private static final long PAUSE_NANOS = 1_000_000_000;
 
@@ -94,9 +96,7 @@ final class WebhookFeeds {
             if (index == 0) {
                 totals = WebhookTotals.of(partition.committed(webhooks));
             }
-            if (!service.writes(FORMAT)) {
-                pause(deadlines.get());
-            } else if (index == 0) {
+            if (index == 0) {
                 round(partition, deadlines);
             } else {
                 isBusy = true;
@@ -117,7 +117,7 @@ final class WebhookFeeds {
                 return;
             }
             long copied = host.settings().features().contains(ExportFeature.ONLY)
-                    ? partition.committed(ExportFeature.ONLY).reached(WebhookSink.NUMBER)
+                    ? partition.committed(ExportFeature.ONLY).reached(RETIRED_SINK)
                     : 0;
             service.run(webhooks, feed.round(partition.committed(), since -> new FindStart<>(since, copied)), reply -> {
                 isBusy = false;

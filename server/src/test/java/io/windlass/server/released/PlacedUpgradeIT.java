@@ -8,6 +8,7 @@ import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.it.harness.Splits;
 import io.windlass.server.production.MainFlow;
 import java.io.IOException;
 import java.net.URI;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster of 0.3.0 with one replica of each partition, so that old and new nodes relay to each other. */
+/** Upgrades a cluster of 0.4.0 with one replica of each partition, so that old and new nodes relay to each other. */
 @Tag("release")
 @Tag("upgrades")
 class PlacedUpgradeIT {
@@ -57,16 +58,36 @@ class PlacedUpgradeIT {
 
     @Test
     void everyNodeServesEverythingAtEachStep() throws IOException {
-        Path released = Release.FORMAT_3.checkout();
+        start(Release.FORMAT_4);
+        runFlows(1, "old");
+        upgrade();
+    }
+
+    @Test
+    void theFirstNewNodeRaisesAClusterThatHasStayedAtFormat3() throws IOException {
+        start(Release.FORMAT_3);
+        NODES.forEach(one -> awaitFormat(one, 3));
+        running.values().forEach(server -> assertEquals(0, server.terminate()));
+        start(Release.FORMAT_4);
+        runFlows(1, "old");
+        awaitFormat(1, 3);
+        // Until the raise, this node cannot read what the others relay, and logs so.
+        restartOnThisBuild(1);
+        upgrade();
+    }
+
+    private void start(Release release) throws IOException {
+        Path released = release.checkout();
         for (int node : NODES) {
             running.put(node, launch(node).from(released).start());
         }
         running.values().forEach(RunningServer::awaitReady);
-        runFlows(1, "old");
+    }
+
+    private void upgrade() throws IOException {
 
         for (int node : NODES) {
-            assertEquals(0, running.get(node).terminate());
-            running.put(node, launch(node).startReady());
+            restartOnThisBuild(node);
             NODES.forEach(one -> read(one, "old"));
             if (node < NODES.size()) {
                 runFlows(2, "mixed" + node);
@@ -74,10 +95,24 @@ class PlacedUpgradeIT {
                 VerbRun.of("backup", "--data", launch(2).data().toString(), "--to", backup)
                         .done();
             }
+            if (node == 2) {
+                Splits.split(client(1), "live", 6);
+                client(1).get("/v1/info").has("/format", "4");
+            }
         }
 
         Await.untilAsserted(() -> client(1).post("/v1/cluster/format", "").has("/format", "" + FormatFeature.NEWEST));
         NODES.forEach(one -> read(one, "mixed2"));
+    }
+
+    private void restartOnThisBuild(int node) throws IOException {
+        assertEquals(0, running.get(node).terminate());
+        running.put(node, launch(node).startReady());
+        NODES.forEach(one -> awaitFormat(one, 4));
+    }
+
+    private void awaitFormat(int node, int format) {
+        Await.untilAsserted(() -> client(node).get("/v1/info").has("/format", "" + format));
     }
 
     private void runFlows(int node, String run) {

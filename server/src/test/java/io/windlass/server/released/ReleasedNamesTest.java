@@ -24,14 +24,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The numbers and names that released versions store, send to each other and publish. A release's
  * file has a line for each; a message's line ends with the first format that has it.
  */
 class ReleasedNamesTest {
-    private static final int RELEASED_FORMAT = 3;
-    private static final Path ROWS = Path.of("src/test/resources/released/format-" + RELEASED_FORMAT + "-rows.txt");
+    private static final int RELEASED_FORMAT = 4;
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
                     Features.all().stream(), Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
@@ -45,13 +45,17 @@ class ReleasedNamesTest {
         return Path.of("src/test/resources/released/format-" + format + "-names.txt");
     }
 
+    private static Path rows(int format) {
+        return Path.of("src/test/resources/released/format-" + format + "-rows.txt");
+    }
+
     @BeforeAll
     static void writeTheFileOfANewRelease() throws IOException {
         if (Boolean.getBoolean("windlass.update") && !Files.exists(file(RELEASED_FORMAT))) {
-            Files.write(file(RELEASED_FORMAT), lines());
+            Files.write(file(RELEASED_FORMAT), lines(RELEASED_FORMAT));
         }
-        if (Boolean.getBoolean("windlass.update") && !Files.exists(ROWS)) {
-            Files.write(ROWS, layouts());
+        if (Boolean.getBoolean("windlass.update") && !Files.exists(rows(RELEASED_FORMAT))) {
+            Files.write(rows(RELEASED_FORMAT), layouts(RELEASED_FORMAT));
         }
     }
 
@@ -60,7 +64,7 @@ class ReleasedNamesTest {
     void everyReleasedNumberAndNameStays(int format) throws IOException {
         List<String> released = Files.readAllLines(file(format));
         List<String> current =
-                lines().stream().map(ReleasedNamesTest::withoutFormat).toList();
+                lines(format).stream().map(ReleasedNamesTest::withoutFormat).toList();
         assertEquals(
                 List.of(),
                 released.stream()
@@ -76,17 +80,18 @@ class ReleasedNamesTest {
         assertEquals(
                 released.stream().filter(line -> line.contains(" table ")).toList(),
                 FEATURES.stream()
-                        .flatMap(ReleasedNamesTest::tables)
+                        .flatMap(feature -> tables(feature, format))
                         .filter(released::contains)
                         .toList());
     }
 
-    @Test
-    void releasedRowsOnlyGainComponentsOfANewFormat() throws IOException {
-        List<String> current = layouts();
+    @ParameterizedTest
+    @ValueSource(ints = {3, RELEASED_FORMAT})
+    void releasedRowsOnlyGainComponentsOfANewFormat(int format) throws IOException {
+        List<String> current = layouts(format);
         assertEquals(
                 List.of(),
-                Files.readAllLines(ROWS).stream()
+                Files.readAllLines(rows(format)).stream()
                         .filter(line -> !current.contains(line))
                         .toList(),
                 "these rows are released: only append to them, with @Since(" + FormatFeature.NEWEST + ")");
@@ -99,10 +104,10 @@ class ReleasedNamesTest {
                 .forEach(table -> assertEquals(table.words(), table.wordsIn(FormatFeature.NEWEST), table.name()));
     }
 
-    private static List<String> layouts() {
+    private static List<String> layouts(int format) {
         return FEATURES.stream()
                 .flatMap(feature -> feature.tables().stream())
-                .flatMap(table -> RowLayouts.lines(table, RELEASED_FORMAT))
+                .flatMap(table -> RowLayouts.lines(table, format))
                 .distinct()
                 .toList();
     }
@@ -155,20 +160,20 @@ class ReleasedNamesTest {
         }
     }
 
-    private static List<String> lines() {
+    private static List<String> lines(int format) {
         return Stream.concat(
-                        FEATURES.stream().flatMap(ReleasedNamesTest::lines),
+                        FEATURES.stream().flatMap(feature -> lines(feature, format)),
                         Stream.of(Setting.values()).map(setting -> "setting " + setting.key()))
                 .toList();
     }
 
-    private static Stream<String> lines(Feature<?> feature) {
+    private static Stream<String> lines(Feature<?> feature, int format) {
         String name = feature.name();
         return Stream.of(
                         Stream.of((name + " group " + feature.group()).strip()),
                         messages(feature, "command", feature.commands()),
                         messages(feature, "event", feature.events()),
-                        tables(feature),
+                        tables(feature, format),
                         feature.rejections().stream()
                                 .map(one -> "%s rejection %d %s %d"
                                         .formatted(name, one.number(), one.code(), one.status())),
@@ -188,10 +193,10 @@ class ReleasedNamesTest {
                 + type.format();
     }
 
-    private static Stream<String> tables(Feature<?> feature) {
+    private static Stream<String> tables(Feature<?> feature, int format) {
         return feature.tables().stream()
                 .map(table -> "%s table %s key %d words %d"
-                        .formatted(feature.name(), table.name(), table.keyWords(), table.wordsIn(RELEASED_FORMAT)));
+                        .formatted(feature.name(), table.name(), table.keyWords(), table.wordsIn(format)));
     }
 
     private static String withoutFormat(String line) {

@@ -56,7 +56,7 @@ class UpgradeIT {
 
     /** With one partition, format 2 nodes served most systems without ever raising the format. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1"})
+    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1", "FORMAT_3, 4"})
     void allNodesOfAnOlderReleaseRestartOnThisBuild(Release from, int partitions) throws Exception {
         start(from, partitions);
 
@@ -67,16 +67,16 @@ class UpgradeIT {
     }
 
     @Test
-    void aNewNodeInAClusterOfFormat2NamesTheNodeThatItWaitsFor() throws Exception {
-        start(Release.FORMAT_2, 4);
-        cluster.restart(2, launchOf(Release.FORMAT_3));
+    void aNewNodeInAClusterOfFormat3NamesTheNodeThatItWaitsFor() throws Exception {
+        start(Release.FORMAT_3, 4);
+        cluster.restart(2, launchOf(Release.FORMAT_4));
         cluster.stop(3);
         cluster.stop(1);
 
         RunningServer waiting = cluster.begin(1, newer);
         Await.until(waiting::stderr, log -> log.contains("start the nodes [3] on this version"));
         assertFalse(waiting.isReady());
-        cluster.client(2, OPERATOR).get("/v1/info").has("/format", "2");
+        cluster.client(2, OPERATOR).get("/v1/info").has("/format", "3");
 
         cluster.begin(3, newer).awaitReady();
         waiting.awaitReady();
@@ -88,7 +88,7 @@ class UpgradeIT {
     @ParameterizedTest
     @ValueSource(ints = {4, 1})
     void thePreviousReleaseUpgradesNodeByNode(int partitions) throws Exception {
-        start(Release.FORMAT_3, partitions);
+        start(Release.FORMAT_4, partitions);
 
         upgrade(1);
         upgraded.remove(1);

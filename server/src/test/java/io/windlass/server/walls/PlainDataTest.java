@@ -27,7 +27,6 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -70,8 +69,9 @@ class PlainDataTest {
     private static final Set<Class<?>> NODE_PARTS =
             Set.of(Feature.class, Endpoint.class, Page.class, RespCommand.class, Unpacker.class);
 
-    private static final Path FROZEN = RelayedRegistry.FILE.resolveSibling("format-3-names.tsv");
-    private static final Path SHAPES = Path.of("src/test/resources/released/format-3-relayed.txt");
+    /** The last number that 0.4.0 has. */
+    private static final int LAST_RELEASED = 1202;
+
     private static final Pattern OUTSIDE =
             Pattern.compile("java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
                     + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
@@ -97,7 +97,7 @@ class PlainDataTest {
         RelayedRegistry registry = checkAll();
         registry.add(seen.stream().filter(Class.class::isInstance).map(type -> (Class<?>) type));
 
-        List<String> breaks = registry.breaks(Files.readAllLines(FROZEN).size());
+        List<String> breaks = registry.breaks(LAST_RELEASED);
         assertTrue(breaks.isEmpty(), () -> "in relayed-types.tsv:\n" + String.join("\n", breaks));
         if (Boolean.getBoolean("windlass.update")) {
             Files.write(RelayedRegistry.FILE, registry.text());
@@ -107,17 +107,6 @@ class PlainDataTest {
                 List.of(),
                 registry.text().stream().filter(line -> !listed.contains(line)).toList(),
                 "-Dwindlass.update=true numbers new types and follows moves in relayed-types.tsv");
-    }
-
-    @Test
-    void theAdapterHasTheNamesOfFormat3() throws IOException {
-        List<String> released = Files.readAllLines(SHAPES);
-        List<String> frozen = Files.readAllLines(FROZEN);
-        for (int i = 0; i < released.size(); i++) {
-            assertEquals(
-                    (i + 1) + "\tio/windlass/" + released.get(i).replace('.', '/'),
-                    frozen.get(i).replace(" 0 ", " "));
-        }
     }
 
     @Test
@@ -138,11 +127,11 @@ class PlainDataTest {
     @Test
     void aReleasedRecordGainsComponentsOnlyAtItsEndAndForTheNextFormat() {
         record Released(long id) {}
-        record Grown(long id, @Since(4) String note) {}
-        record Unmarked(long id, @Since(4) String note, int size) {}
-        record Backdated(long id, @Since(3) String note) {}
-        record Inserted(@Since(4) String note, long id) {}
-        record Withheld(@Since(4) long id) {}
+        record Grown(long id, @Since(5) String note) {}
+        record Unmarked(long id, @Since(5) String note, int size) {}
+        record Backdated(long id, @Since(4) String note) {}
+        record Inserted(@Since(5) String note, long id) {}
+        record Withheld(@Since(5) long id) {}
         String name = Released.class.getName();
         String line = new RelayedRegistry(List.of("1\t" + name), Stream.of(Released.class))
                 .text()

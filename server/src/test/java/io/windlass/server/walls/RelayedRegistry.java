@@ -1,5 +1,6 @@
 package io.windlass.server.walls;
 
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.Kinds;
 import io.windlass.kernel.record.Since;
 import java.lang.reflect.Field;
@@ -26,7 +27,7 @@ final class RelayedRegistry {
     /** Stands in place of the name of a type that no node sends any more, and keeps its number taken. */
     private static final String RETIRED = "-";
 
-    private static final int NEXT_FORMAT = 4;
+    private static final int NEXT_FORMAT = FormatFeature.NEWEST;
 
     private static final Pattern OWN_TYPE = Pattern.compile("io\\.windlass\\.[\\w.$]+");
 

@@ -193,7 +193,7 @@ public record Drawn(
 
     /** A journal that fills within a few dozen rounds, and leaves larger frames to their segments; makes no draw. */
     RaftJournal.Settings journal() {
-        return new RaftJournal.Settings("money", 512, Math.max(32, first.log().frameBytesMax() / 512 * 8), () -> true);
+        return new RaftJournal.Settings("money", 512, Math.max(32, first.log().frameBytesMax() / 512 * 8));
     }
 
     /** A copy for the named node, with a clock of its own. */

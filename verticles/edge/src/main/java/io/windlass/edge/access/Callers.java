@@ -199,7 +199,6 @@ public final class Callers {
         ApiKey key = keys.find(wish.keyId()).orElseThrow().key;
         // The clock that has timed the last sign-out may be ahead of this one.
         PageToken token = wish.user()
-                .filter(any -> log.users().isPresent())
                 .map(name -> wish.issuedAt(Math.max(
                         System.currentTimeMillis(),
                         users.of(key.principal().tenant(), name).validSinceMillis())))

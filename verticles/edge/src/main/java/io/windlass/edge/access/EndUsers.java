@@ -35,9 +35,8 @@ final class EndUsers {
         }
 
         long validSinceMillis() {
-            return log.users()
-                    .map(all -> Math.max(all.validSinceMillis(key), all.validSinceMillis(everyone)))
-                    .orElse(0L);
+            UserTable all = log.users();
+            return Math.max(all.validSinceMillis(key), all.validSinceMillis(everyone));
         }
 
         /** A node that has not read its log yet may lack the sign-out. */
@@ -63,10 +62,7 @@ final class EndUsers {
             if (buckets.size() > BUCKETS_MAX) {
                 buckets.clear();
             }
-            int rate = log.users()
-                    .flatMap(all -> all.find(key))
-                    .map(UserTable.User::rate)
-                    .orElse(0);
+            int rate = log.users().find(key).map(UserTable.User::rate).orElse(0);
             return buckets.computeIfAbsent(
                     new Bucket(key, rate),
                     any -> rate == 0 ? usual.get() : new TokenBucket(rate, rate, System::nanoTime));

@@ -46,8 +46,8 @@ public interface KeyLog extends AuditTrail {
         return "";
     }
 
-    /** The committed records of end users; empty while the cluster writes a format without them. */
-    default Optional<UserTable> users() {
-        return Optional.empty();
+    /** The committed records of end users. */
+    default UserTable users() {
+        return UserTable.EMPTY;
     }
 }

@@ -17,9 +17,6 @@ import org.slf4j.LoggerFactory;
 final class Incoming implements PeerSocket.End {
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
 
-    /** The first format whose nodes take answers on either connection. */
-    private static final int RIDING_FORMAT = 4;
-
     /** Larger answers would hold up Raft messages. */
     private static final int RIDING_BYTES_MAX = 16 << 10;
 
@@ -150,7 +147,6 @@ final class Incoming implements PeerSocket.End {
     private boolean rides(Peer peer, Frame answer) {
         return answer.kind() == FrameKind.ANSWER
                 && answer.payloadBytes() <= RIDING_BYTES_MAX
-                && peer.format() >= RIDING_FORMAT
                 && !line.isClosed()
                 && peer.connection().filter(own -> own.sendAnswer(answer, line)).isPresent();
     }

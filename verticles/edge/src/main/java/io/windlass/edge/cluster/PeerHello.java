@@ -28,8 +28,8 @@ record PeerHello(
     /** The only version so far. */
     static final int VERSION = 1;
 
-    /** The format of 0.3.0, the oldest release that this one works with. */
-    static final int FORMAT_MIN = 3;
+    /** The format of 0.4.0, the oldest release that this one works with. */
+    static final int FORMAT_MIN = FormatFeature.OLDEST_WRITTEN;
 
     /** The longest payload: three names of 255 characters. */
     static final int BYTES_MAX = 4_096;

@@ -81,10 +81,10 @@ final class PeerRoster {
     /** The reason why the sender of a hello is refused; empty if it is accepted. */
     Optional<String> refusal(PeerHello hello) {
         Peer known = peers.get(hello.from());
-        if (known != null && hello.format() < PeerHello.FORMAT_MIN) {
+        if (hello.format() < PeerHello.FORMAT_MIN) {
             // Such a node accepts the connection of this one, which must not be used either.
-            known.heard(hello);
-            return Optional.of("node " + hello.from() + " runs a release before 0.3.0: upgrade all nodes to 0.3.0"
+            Optional.ofNullable(known).ifPresent(peer -> peer.heard(hello));
+            return Optional.of("node " + hello.from() + " runs a release before 0.4.0: upgrade all nodes to 0.4.0"
                     + " and POST /v1/cluster/format first, or stop all nodes and start them on the new release");
         }
         return (known == null ? refusalOfGuest(hello) : refusalOfTwin(known, hello))

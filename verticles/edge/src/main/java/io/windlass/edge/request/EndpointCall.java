@@ -13,7 +13,6 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
 import java.util.Set;
@@ -88,9 +87,8 @@ public record EndpointCall<S>(
         return Optional.empty();
     }
 
-    /** The next page may be asked of any node, so a cursor is a bare key until all of them read more. */
     private Consumer<Reply> withCursor(Request request, Consumer<Reply> onReply) {
-        if (reader.cursor().isEmpty() || !request.writes(Pages.FORMAT)) {
+        if (reader.cursor().isEmpty()) {
             return onReply;
         }
         var origin = (RawRequest) ((ParsedRequest) request).origin().orElseThrow();

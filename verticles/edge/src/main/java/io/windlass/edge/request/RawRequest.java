@@ -31,12 +31,6 @@ record RawRequest(Endpoint<?> endpoint, Principal caller, List<String> names, Li
                 .then(request -> Read.good(new Call(endpoint.verb(), request)));
     }
 
-    @Override
-    public Origin forPeers() {
-        List<String> released = EndpointOrigin.names(endpoint);
-        return outside(released).isPresent() ? this : new EndpointOrigin(endpoint, caller, values(released));
-    }
-
     /** A field that has a value and is not among {@code known}. */
     private Optional<String> outside(List<String> known) {
         return names.stream()

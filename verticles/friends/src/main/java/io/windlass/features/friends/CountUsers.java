@@ -4,10 +4,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
@@ -22,13 +19,10 @@ record CountUsers(@Tenant int tenant) implements RowLookup<Friends, Long> {
 
     static Endpoint<Friends> endpoint() {
         return RecordEndpoint.get(461, "/v1/user-count", Endpoint.Scope.READ, "Counts the users who have a profile")
-                .reads(CountUsers.class, UserCount.class, CountUsers::plan);
+                .reads(CountUsers.class, UserCount.class, (asked, request) -> asked.plan());
     }
 
-    private Plan<Friends> plan(Request request) {
-        if (!request.writes(Pages.FORMAT)) {
-            return partitions -> Plan.refuse(FormatFeature.TOO_NEW);
-        }
+    private Plan<Friends> plan() {
         return partitions -> Plan.readAll(partitions, this)
                 .map(parts -> Answer.done(
                         new UserCount(parts.stream().mapToLong(Long::longValue).sum())));

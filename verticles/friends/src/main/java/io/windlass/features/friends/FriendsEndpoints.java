@@ -11,7 +11,6 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.Finding;
@@ -152,10 +151,6 @@ final class FriendsEndpoints {
 
     private static Read<Verb.Intent<Friends>> relate(
             Relate.Move move, FriendRequest read, Request request, boolean keepsEnd) {
-        boolean isOld = move == Relate.Move.PUT && !request.writes(Relate.FORMAT);
-        if (isOld && request.find(Preconditions.IF_MATCH).isPresent()) {
-            return Read.bad(FieldType.UNKNOWN_FIELD, "if_match", "If-Match needs format 4: finish the upgrade");
-        }
         // The PUT of a key speaks for both users; a token is in the hands of one of them.
         boolean isForBoth = move == Relate.Move.PUT && request.principal().kind() != Principal.Kind.TOKEN;
         return read.users.intent((pair, isByFirst) -> {
@@ -163,7 +158,7 @@ final class FriendsEndpoints {
                     new Befriend(pair, isByFirst, read.precision, read.expiresAtNanos.orElse(Long.MAX_VALUE)),
                     keepsEnd,
                     isForBoth);
-            return isOld ? terms : new Relate(move, terms);
+            return new Relate(move, terms);
         });
     }
 }

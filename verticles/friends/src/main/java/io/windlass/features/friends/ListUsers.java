@@ -4,16 +4,16 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.UserProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.query.RowLookup;
-import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.Cut;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,14 +26,14 @@ record ListUsers(
 
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
-        implements Survey<List<UserProfile>>, RowLookup<Friends, List<UserProfile>> {
+        implements Plan<Friends>, RowLookup<Friends, List<UserProfile>> {
     private static final Result PAGE = Result.of(
             Result.Member.of("users", Shapes.list(RecordEndpoint.result(UserProfile.class))),
             Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
 
     static final Endpoint<Friends> ENDPOINT = RecordEndpoint.get(
                     413, "/v1/users", Endpoint.Scope.READ, "Lists the users who have a profile")
-            .serves(ListUsers.class, form -> Pages.indexed(PAGE, form::read));
+            .reads(ListUsers.class, PAGE, (list, request) -> Read.good(list));
 
     @Override
     public List<UserProfile> read(Friends committed, Moment now) {
@@ -45,21 +45,11 @@ record ListUsers(
     }
 
     @Override
-    public List<UserProfile> part(Cut cut, Moment moment) {
-        return Pages.first(
-                all -> UserProfile.ROWS.forEach(cut, user -> {
-                    if (user.id().tenant() == tenant) {
-                        all.accept(user);
-                    }
-                }),
-                ListUsers::id,
-                prefix,
-                cursor,
-                limit);
+    public Step<Friends, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, this).map(this::join);
     }
 
-    @Override
-    public Answer join(List<List<UserProfile>> parts) {
+    private Answer join(List<List<UserProfile>> parts) {
         List<UserProfile> all = Pages.joined(parts, ListUsers::id);
         return Answer.done(out -> {
             out.list("users", all.stream().limit(limit).toList());

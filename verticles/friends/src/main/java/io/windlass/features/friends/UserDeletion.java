@@ -61,16 +61,14 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
             Supplier<Step<Friends, Answer>> delete =
                     () -> Plan.submit(Route.at(user.home(partitions)), new DeleteUser(user));
             // A user needs the token to repeat a failed deletion, and the phone reports on until the token ends.
-            return request.writes(UserRoutes.FORMAT)
-                    ? delete.get()
-                            .then(() -> request.routes()
-                                    .call(
-                                            Principal.unrestricted(Principal.Kind.NODE, user.tenant()),
-                                            UserRoutes.SIGN_OUT,
-                                            user.userId()))
-                            .then(() -> eraseInRelatives(partitions))
-                            .then(delete)
-                    : delete.get();
+            return delete.get()
+                    .then(() -> request.routes()
+                            .call(
+                                    Principal.unrestricted(Principal.Kind.NODE, user.tenant()),
+                                    UserRoutes.SIGN_OUT,
+                                    user.userId()))
+                    .then(() -> eraseInRelatives(partitions))
+                    .then(delete);
         }
         Route route = Route.at(partition);
         return Plan.read(route, new FindOwned(user))

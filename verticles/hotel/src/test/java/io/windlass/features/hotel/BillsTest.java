@@ -7,7 +7,6 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
@@ -182,12 +181,6 @@ class BillsTest {
         has(inn.act("cancel", "by", "hotel"), "'refund':'200.00'");
         inn.id = unknown;
         has(inn.act("cancel", "by", "hotel"), "payment-unknown");
-    }
-
-    @Test
-    void theListOfAUserWaitsForTheEndOfAnUpgrade() {
-        inn.client.format = 3;
-        assertEquals(FormatFeature.TOO_NEW, inn.client.call("GET /v1/reservations", "user", "ann"));
     }
 
     @Test

@@ -4,13 +4,18 @@ import static io.windlass.features.hotel.House.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.hotel.api.DeskWatcher;
+import io.windlass.features.hotel.rules.CancelReservation;
+import io.windlass.features.hotel.rules.Format3Rule;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.Reservation;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.effect.JsonText;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -270,10 +275,10 @@ class ChangedStaysTest {
 
     @Test
     void aCardThatIsChargedDuringTheUpgradeCountsOnce() {
-        house.live().format = 3;
+        house.live().rules = Format3Rule::of;
         payByCard();
         house.change(id, "rooms", 2L, "return_url", URL);
-        house.live().format = 4;
+        house.live().rules = UnaryOperator.identity();
         house.only(House.ACTION + "cancel", "reservation_id", id);
         house.chargeUnheard(id + "-c1");
 
@@ -281,17 +286,18 @@ class ChangedStaysTest {
         has(payment("-c1"), "'refunded':'200.00'");
         has(house.show(id), "'balance':'0.00'");
         assertEquals(List.of(0, 0), house.taken(FIRST, 2));
-        house.live().format = 3;
-        has(house.cancel(id), "STARTING");
+        assertEquals(
+                Unavailable.RETIRED,
+                house.live().submit(new CancelReservation(new Reservation.Id(0, id), "", false, List.of())));
     }
 
     @Test
     void aRefundThatFormatThreeLeftOpenIsStillRetried() {
-        house.live().format = 3;
+        house.live().rules = Format3Rule::of;
         house.pay(id, "alice");
         account("freeze", "direction", "credit");
         house.cancel(id);
-        house.live().format = 4;
+        house.live().rules = UnaryOperator.identity();
         house.act(id, "erase-guest");
         account("unfreeze");
         house.pass(Duration.ofHours(1));

@@ -3,6 +3,7 @@ package io.windlass.features.hotel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.hotel.rules.Format3Rule;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Random guests of a small hotel, compared with lists and sums. */
@@ -76,7 +78,7 @@ class HotelProperties {
                 List.of(Map.of("name", "VAT", "percent", 5L), Map.of("name", "City", "per_night", "2")));
         for (int i = 0; i < STEPS; i++) {
             // Half of the runs begin before the upgrade.
-            house.live().format = seed % 2 == 0 && i < STEPS / 2 ? 3 : 4;
+            house.live().rules = seed % 2 == 0 && i < STEPS / 2 ? Format3Rule::of : UnaryOperator.identity();
             int dice = random.nextInt(14);
             if (dice < 4) {
                 draft();

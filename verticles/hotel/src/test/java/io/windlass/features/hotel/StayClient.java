@@ -1,6 +1,6 @@
 package io.windlass.features.hotel;
 
-import io.windlass.features.hotel.state.Bill;
+import io.windlass.features.hotel.rules.Format3Rule;
 import io.windlass.features.payment.PaymentFeature;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.WalletFeature;
@@ -40,7 +40,7 @@ final class StayClient {
 
     final StayPartition node;
     private final SharedTable currencies;
-    int format = Bill.FORMAT;
+    int format = 4;
 
     private record Served(int host, Endpoint<?> endpoint) {}
 
@@ -75,8 +75,8 @@ final class StayClient {
         for (; next < fields.length; next += 2) {
             raw.put((String) fields[next], fields[next + 1]);
         }
-        ReadRequest request = (ReadRequest) good(ReadRequest.read(0, currencies, served.endpoint.fields(), raw));
-        return serve(node.hosts.get(served.host), served.endpoint, request.inFormat(format));
+        Request request = good(ReadRequest.read(0, currencies, served.endpoint.fields(), raw));
+        return serve(node.hosts.get(served.host), served.endpoint, request);
     }
 
     private static <S> SharedTable shared(StayPartition.Hosted<S> wallet) {
@@ -89,7 +89,7 @@ final class StayClient {
         Function<Verb.Inquiry<S>, Answer> ask =
                 one -> ((Finding.Found<S>) host.read(rows -> one.question().ask(rows, node.moment(0)))).answer();
         Function<Verb.Intent<S>, Answer> submit = intent -> {
-            Answer answer = host.submit(intent.command());
+            Answer answer = host.submit(format == 3 ? Format3Rule.of(intent.command()) : intent.command());
             node.carry();
             return answer;
         };

@@ -22,6 +22,10 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     public static final Unavailable IN_FLIGHT = new Unavailable(
             Reason.OVERLOADED, "the outcome depends on requests in flight: send the same request again later");
 
+    /** The answer to a retired command. Its sender has yet to learn that the format was raised. */
+    public static final Unavailable RETIRED =
+            new Unavailable(Reason.STARTING, "the cluster has moved to a newer format: send the same request again");
+
     /** The answer of a partition that a split has paused. */
     public static final Unavailable SPLITTING =
             new Unavailable(Reason.OVERLOADED, "the partition is splitting: send the same request again");

@@ -3,7 +3,6 @@ package io.windlass.kernel.endpoint;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.answer.Unavailable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,10 +15,6 @@ import java.util.function.BiConsumer;
 public interface UserRoutes {
     /** The format that has the records of users. */
     int FORMAT = 4;
-
-    Answer TOO_NEW = new Unavailable(
-            Unavailable.Reason.STARTING,
-            "this request needs format 4: finish the upgrade with POST /v1/cluster/format");
 
     String SIGN_OUT = "POST /v1/users/{}/sign-out";
 

@@ -10,7 +10,6 @@ import java.nio.ByteOrder;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +21,6 @@ import org.slf4j.LoggerFactory;
  * <p>The file is created by the first write that needs it. Used by one Raft thread.
  */
 public final class RaftJournal {
-    /** The first format whose releases replay a journal. */
-    public static final int FORMAT = 4;
-
     private static final Logger LOG = LoggerFactory.getLogger(RaftJournal.class);
     private static final int BATCH_SHARE = 8;
     private static final int WRITE_SHARE = 32;
@@ -50,11 +46,10 @@ public final class RaftJournal {
      *
      * @param blockBytes the unit of its writes, a multiple of 512
      * @param blocks its size, a multiple of 8. A write of more than a 32nd of it gets a sync of its own.
-     * @param isAllowed whether the node writes {@link #FORMAT}
      */
-    public record Settings(String name, int blockBytes, int blocks, BooleanSupplier isAllowed) {
+    public record Settings(String name, int blockBytes, int blocks) {
         /** A journal that takes no write. */
-        public static final Settings OFF = new Settings("", 0, 0, () -> false);
+        public static final Settings OFF = new Settings("", 0, 0);
 
         int bytes() {
             return blockBytes * blocks;
@@ -117,7 +112,7 @@ public final class RaftJournal {
     boolean add(DiskFile segment, JournalBatch.Write write) throws IOException {
         requireSound();
         boolean pays = logs > 1 && write.encodedBytes() <= settings.bytes() / WRITE_SHARE;
-        if (pays && state == State.ABSENT && settings.isAllowed().getAsBoolean()) {
+        if (pays && state == State.ABSENT) {
             create();
         }
         if (!pays || state != State.OPEN || write.encodedBytes() > batch.remaining()) {

@@ -28,14 +28,6 @@ public interface EventSink {
     }
 
     /**
-     * Whether nobody wanted anything when it was last asked what it has {@link #reached}. The
-     * events before that question are passed over unread. Any thread.
-     */
-    default boolean isIdle() {
-        return false;
-    }
-
-    /**
      * Reports the sink's own position in a partition, which may be behind {@code noted} if it lost
      * data. May be called on any thread.
      *

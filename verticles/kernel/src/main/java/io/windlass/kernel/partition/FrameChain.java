@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * An outcome that takes consecutive frames. Its leader decides nothing between them, and every replica holds questions
  * back. If the leader fails, the next one finishes the outcome from its {@link StagedChain}, or drops it if it has
- * changed no row. Format 3 has no such copy: there, the frames that have committed stay.
+ * changed no row.
  */
 final class FrameChain {
     private static final int PART_BYTES_MAX = 24_000;
@@ -45,7 +45,7 @@ final class FrameChain {
 
     /** Takes over the outcome that was decided last. Its copy comes first, and moves its events back. */
     <S> void begin(WaitingCommand<S> waiting, Outcome.Logged<S> outcome) {
-        Optional<Hosted<Formats>> formats = codec.formats().filter(any -> builder.takes(StagedChain.END));
+        Optional<Hosted<Formats>> formats = codec.formats();
         List<Event<S>> events = outcome.events();
         if (formats.isPresent()) {
             int parts = builder.encode(events).length / partBytes + 1;

@@ -4,7 +4,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Read;
 import java.util.function.BiFunction;
 
@@ -20,8 +19,7 @@ public record EndUser(
                 EndUser.class,
                 RecordEndpoint.result(EndUser.class),
                 Answer.Success.DONE,
-                (user, request) -> Read.good(partitions -> request.writes(UserRoutes.FORMAT)
-                        ? plan.apply(user, request).begin(partitions).map(any -> Answer.done(user))
-                        : Plan.refuse(UserRoutes.TOO_NEW)));
+                (user, request) -> Read.good(partitions ->
+                        plan.apply(user, request).begin(partitions).map(any -> Answer.done(user))));
     }
 }

@@ -2,13 +2,7 @@ package io.windlass.kernel.record;
 
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.field.Result;
-import io.windlass.kernel.query.RowLookup;
-import io.windlass.kernel.query.Survey;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -25,9 +19,6 @@ import java.util.function.Function;
  * the query to it, and takes that off again.
  */
 public final class Pages {
-    /** The format from which every node has the indexes of lists, and reads their cursors. */
-    public static final int FORMAT = 4;
-
     private Pages() {}
 
     /** The size of a page. */
@@ -100,16 +91,5 @@ public final class Pages {
     /** Writes the cursor of the next page. */
     public static void write(DocumentWriter out, Optional<String> next) {
         next.ifPresentOrElse(key -> out.text("next_cursor", key), () -> out.absent("next_cursor"));
-    }
-
-    /** Lists from an index in each partition, or by a survey while nodes without one may have to answer. */
-    public static <S, P, L extends Survey<P> & RowLookup<S, P>> Verb.Scan<S> indexed(
-            Result page, Function<Request, L> form) {
-        return new Verb.Scan<>(page, form::apply, request -> {
-            L list = form.apply(request);
-            return request.writes(FORMAT)
-                    ? Optional.of(partitions -> Plan.readAll(partitions, list).map(list::join))
-                    : Optional.empty();
-        });
     }
 }

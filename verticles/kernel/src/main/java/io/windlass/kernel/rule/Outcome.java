@@ -2,6 +2,7 @@ package io.windlass.kernel.rule;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.answer.Unavailable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +72,11 @@ public sealed interface Outcome<S> {
      */
     static <S> Outcome<S> preferring(Event<S> newer, Event<S> older) {
         return new Logged<>(List.of(newer), List.of(older));
+    }
+
+    /** The outcome of a command that no supported release sends. A replay does not compare its logged events. */
+    static <S> Outcome<S> retired() {
+        return answered(Unavailable.RETIRED);
     }
 
     /** An answer that logs nothing. */

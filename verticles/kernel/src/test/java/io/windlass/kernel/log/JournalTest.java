@@ -27,9 +27,8 @@ class JournalTest {
     private final List<SegmentedLog> logs = new ArrayList<>();
     private final List<String> syncs = new ArrayList<>();
     private final long[] durable = new long[3];
-    private boolean isAllowed = true;
     private final RaftJournal journal =
-            new RaftJournal(disk, random::nextLong, new RaftJournal.Settings("money", 512, 32, () -> isAllowed));
+            new RaftJournal(disk, random::nextLong, new RaftJournal.Settings("money", 512, 32));
 
     private static LogSettings settings(int log) {
         return new LogSettings("log-" + log, log, 8_192, 1_024, 2_048);
@@ -94,12 +93,8 @@ class JournalTest {
     }
 
     @Test
-    void aJournalWaitsForItsFormatAndForRoom() throws IOException {
+    void aJournalWaitsForRoom() throws IOException {
         open(3);
-        isAllowed = false;
-        assertEquals(3, syncsOfARound(PAYLOAD_BYTES).size());
-
-        isAllowed = true;
         disk.full(true);
         assertEquals(3, syncsOfARound(PAYLOAD_BYTES).size());
 

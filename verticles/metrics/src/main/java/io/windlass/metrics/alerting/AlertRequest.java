@@ -17,7 +17,6 @@ import java.util.function.Function;
  * @param parameters all values of a parameter of the address, by its name
  * @param version that of the entries on which a conditional write is based
  * @param isAbandoned whether its client has left
- * @param isUpgrading whether the cluster has a node of format 3
  */
 public record AlertRequest(
         int tenant,
@@ -25,11 +24,10 @@ public record AlertRequest(
         Function<String, List<String>> parameters,
         String body,
         Optional<Long> version,
-        BooleanSupplier isAbandoned,
-        boolean isUpgrading) {
+        BooleanSupplier isAbandoned) {
     /** A request without a precondition. */
     AlertRequest(int tenant, String name, Function<String, List<String>> parameters, String body) {
-        this(tenant, name, parameters, body, Optional.empty(), () -> false, false);
+        this(tenant, name, parameters, body, Optional.empty(), () -> false);
     }
 
     NamedPage page(Collection<String> names) {
@@ -53,7 +51,7 @@ public record AlertRequest(
         return flag(parameter, true);
     }
 
-    /** Refuses receivers with a member that this node, or another one, would not honour. */
+    /** Refuses receivers with a member that this node would not honour. */
     void check(Section receivers, ReadableFiles readable) {
         receivers.refuseUnsupported();
         receivers
@@ -61,6 +59,5 @@ public record AlertRequest(
                 .forEach((file, member) -> readable.refusal(tenant, file).ifPresent(why -> {
                     throw AlertingException.invalid(member + ": " + why);
                 }));
-        receivers.refuseNewer(isUpgrading);
     }
 }

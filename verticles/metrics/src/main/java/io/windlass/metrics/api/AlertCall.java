@@ -21,8 +21,7 @@ import java.util.function.Function;
  * @param isForeign whether Prometheus or Alertmanager has the address too, so that trouble is told
  *     as they tell it
  */
-record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign, ApiForwarder nodes)
-        implements ApiHandler.Call {
+record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign) implements ApiHandler.Call {
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
 
@@ -34,8 +33,7 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign, 
                 asked.parameters()::all,
                 new String(asked.body(), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""),
                 asked.version(),
-                asked.isAbandoned(),
-                nodes.isUpgrading());
+                asked.isAbandoned());
         try {
             AlertResponse reply = call.apply(query);
             return new ApiAnswer(reply.status(), MediaTypes.JSON, Buffer.buffer(reply.json()));

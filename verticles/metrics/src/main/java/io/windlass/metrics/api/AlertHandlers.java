@@ -151,7 +151,7 @@ public final class AlertHandlers {
 
     private void add(DescribedPath path, Scope scope, Function<AlertRequest, AlertResponse> call) {
         boolean hasBody = path.method().equals("PUT") || path.method().equals("POST");
-        ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"), forwarder);
+        ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"));
         ApiHandler.Call own =
                 path.path().endsWith("/backtest") ? forwarder.byHolder("backtest", shared.workers(), here) : here;
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;

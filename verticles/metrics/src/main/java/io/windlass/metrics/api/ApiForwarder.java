@@ -32,7 +32,7 @@ import java.util.function.Function;
  */
 public final class ApiForwarder {
 
-    /** The header with the time of a call to all nodes; empty on a single node, and beside one of format 3. */
+    /** The header with the time of a call to all nodes; empty on a single node. */
     static final String BEGUN_AT = "Begun-At";
 
     /** The header that names a forwarded query, and the call that ends it. */
@@ -169,10 +169,6 @@ public final class ApiForwarder {
         return !nodes.others().isEmpty() && nodes.others().stream().allMatch(peers::isReachable);
     }
 
-    boolean isUpgrading() {
-        return peers.lacks(4);
-    }
-
     /** Lets the other nodes that answer carry out a call, and returns their answers. */
     Function<ApiRequest, List<ApiAnswer>> toOthers(String name, ApiHandler.Call own) {
         calls.put(name, new Served(workers, own));
@@ -185,7 +181,7 @@ public final class ApiForwarder {
     ApiHandler.Call byAll(String name, ApiHandler.Call own) {
         calls.put(name, new Served(workers, own));
         return asked -> {
-            boolean isTimed = !nodes.others().isEmpty() && !isUpgrading();
+            boolean isTimed = !nodes.others().isEmpty();
             asked.parameters().withHeader(BEGUN_AT, isTimed ? Long.toString(System.currentTimeMillis()) : "");
             ApiAnswer answer = own.answer(asked);
             List<String> silent = nodes.others().stream()

@@ -119,7 +119,6 @@ public final class ScrapeApi {
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
-        config.file().refuseNewer(duty.nodes.api().lacks(4) && !isSet(asked, "skip_unsupported"));
         for (ScrapeJob job : config.jobs()) {
             Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
             if (refusal.isPresent()) {

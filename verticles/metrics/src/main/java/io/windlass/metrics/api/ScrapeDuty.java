@@ -140,7 +140,7 @@ public final class ScrapeDuty {
     private List<String> sharing(OutsideStore store) throws IOException {
         List<String> sharing = new ArrayList<>(List.of(nodes.node()));
         forwarding.behind().forEach(store::noteBacklog);
-        for (ApiAnswer answer : nodes.api().lacks(4) ? List.<ApiAnswer>of() : reports.apply(NOTHING)) {
+        for (ApiAnswer answer : reports.apply(NOTHING)) {
             if (answer.status() != 200) {
                 continue;
             }

@@ -38,9 +38,6 @@ public record OtlpOptions(
         }
         boolean keepsIdentifying = otlp.flag("keep_identifying_resource_attributes", false);
         otlp.end();
-        if (!otlp.names().isEmpty()) {
-            otlp.noteNewer();
-        }
         return new OtlpOptions(
                 key -> (promotesAll || promoted.contains(key)) && !ignored.contains(key),
                 strategy.startsWith("Underscore"),

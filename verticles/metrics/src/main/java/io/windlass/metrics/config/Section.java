@@ -3,7 +3,6 @@ package io.windlass.metrics.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.util.ArrayList;
@@ -34,7 +33,6 @@ public final class Section {
         private final List<String> warnings = new ArrayList<>();
         private final List<String> unsupported = new ArrayList<>();
         private final Map<String, String> files = new LinkedHashMap<>();
-        private boolean hasNewer;
         private final List<Map.Entry<ObjectNode, String>> ignored = new ArrayList<>();
     }
 
@@ -257,17 +255,5 @@ public final class Section {
     /** The files of the node that the whole file names, each with the path of its member. */
     public Map<String, String> files() {
         return new LinkedHashMap<>(notes.files);
-    }
-
-    /** Notes a member that a node of format 3 would leave out. */
-    public void noteNewer() {
-        notes.hasNewer = true;
-    }
-
-    /** Throws if the file has such a member, and the cluster such a node. */
-    public void refuseNewer(boolean isUpgrading) {
-        if (isUpgrading && notes.hasNewer) {
-            throw AlertingException.unavailable(FormatFeature.TOO_NEW.detail());
-        }
     }
 }

@@ -258,6 +258,7 @@ public final class SampleReplication {
         // A question to a node that is away would be repeated only after a while.
         if (link.isReachable(node)) {
             of(node, PeerSamples::question)
+                    // The last byte asks a node of 0.4.0 for its tombstones.
                     .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)).u8(1))
                     .ifPresent(wanted -> link.send(node, List.of(wanted.toBytes())));
         }
@@ -268,8 +269,7 @@ public final class SampleReplication {
         Source in = new Source(message);
         switch (in.u8()) {
             case ADDED -> added(node, in);
-            case WANTED ->
-                link.send(node, List.of(page(Place.read(in), in.remaining() > 0).toBytes()));
+            case WANTED -> link.send(node, List.of(page(Place.read(in)).toBytes()));
             case PAGE -> found(node, in);
             case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
             default -> {
@@ -299,7 +299,7 @@ public final class SampleReplication {
         }
     }
 
-    private Sink page(Place wanted, boolean hasTombstones) throws IOException {
+    private Sink page(Place wanted) throws IOException {
         Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE));
         List<Integer> left =
                 stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();
@@ -308,7 +308,7 @@ public final class SampleReplication {
         }
         int tenant = left.get(0);
         Cursor cursor = tenant == wanted.tenant() ? wanted.cursor() : Cursor.FIRST;
-        StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor, hasTombstones);
+        StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor);
         Place after = left.size() == 1 ? Place.END : new Place(wanted.fromMillis(), left.get(1), Cursor.FIRST);
         Place next = page.next()
                 .map(at -> new Place(wanted.fromMillis(), tenant, at))

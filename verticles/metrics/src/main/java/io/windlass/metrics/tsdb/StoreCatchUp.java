@@ -113,13 +113,9 @@ public final class StoreCatchUp {
         return all;
     }
 
-    /**
-     * Reads a page of the samples that have arrived from {@code sinceMillis} on, and of others.
-     *
-     * @param hasTombstones false for a node of format 3
-     */
-    public StorePage read(long sinceMillis, StorePage.Cursor cursor, boolean hasTombstones) throws IOException {
-        Set<Tombstone> applied = hasTombstones ? tombstones(List.of()) : Set.of();
+    /** Reads a page of the samples that have arrived from {@code sinceMillis} on, and of others. */
+    public StorePage read(long sinceMillis, StorePage.Cursor cursor) throws IOException {
+        Set<Tombstone> applied = tombstones(List.of());
         long samplesMax = Math.min(PAGE_SAMPLES, room.arriving().limit() / SAMPLE_BYTES);
         return new PageWriter(reader, catalog, sinceMillis, samplesMax)
                 .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention, applied);

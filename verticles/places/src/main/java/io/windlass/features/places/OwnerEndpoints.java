@@ -6,7 +6,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.RowLookup;
@@ -103,9 +102,7 @@ final class OwnerEndpoints {
         var whole = put instanceof BusinessCommand.PutBusiness plain
                 ? new BusinessCommand.PutBusinessWithProfile(plain.id(), plain.details(), Profile.NONE)
                 : (BusinessCommand.PutBusinessWithProfile) put;
-        return request.writes(UserRoutes.FORMAT)
-                ? Read.good(new Ownership.PutAsOwner(user.get(), whole))
-                : new Read.Bad<>(NOT_OWNER);
+        return Read.good(new Ownership.PutAsOwner(user.get(), whole));
     }
 
     private static Plan.Step<Businesses, Answer> disown(EndUser user, int partitions) {

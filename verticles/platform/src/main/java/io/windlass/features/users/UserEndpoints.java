@@ -38,10 +38,7 @@ final class UserEndpoints {
                             Endpoint.Scope.READ,
                             "Reads a user's last sign-out and rate")
                     .<Users, EndUser>reads(
-                            EndUser.class,
-                            UserCommand.UserAccess.class,
-                            (user, request) -> partitions ->
-                                    request.writes(UserRoutes.FORMAT) ? show(user) : Plan.refuse(UserRoutes.TOO_NEW)),
+                            EndUser.class, UserCommand.UserAccess.class, (user, request) -> partitions -> show(user)),
             RecordEndpoint.post(
                             1_305,
                             EndUser.PATH + "/sign-out",
@@ -94,12 +91,10 @@ final class UserEndpoints {
             Optional<String> part) {
         Plan<Users> plan(Request request) {
             String[] words = part.orElse("0.").split("[.]", 2);
-            return partitions -> request.writes(UserRoutes.FORMAT)
-                    ? read(
-                            request.routes(),
-                            Integer.parseInt(words[0]),
-                            Optional.of(words[1]).filter(text -> !text.isEmpty()))
-                    : Plan.refuse(UserRoutes.TOO_NEW);
+            return partitions -> read(
+                    request.routes(),
+                    Integer.parseInt(words[0]),
+                    Optional.of(words[1]).filter(text -> !text.isEmpty()));
         }
 
         private Plan.Step<Users, Answer> read(UserRoutes routes, int index, Optional<String> cursor) {

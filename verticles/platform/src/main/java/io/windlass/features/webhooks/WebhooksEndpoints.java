@@ -22,7 +22,6 @@ import java.util.List;
 final class WebhooksEndpoints {
     static final Preconditions CONDITIONS = new Preconditions("webhooks", 0x0A09);
 
-    private static final int CURSORS_FORMAT = 4;
     private static final String ALL = "/v1/webhooks";
     static final String ANNOUNCEMENTS = ALL + "/announcements";
     private static final String WEBHOOK = ALL + "/{webhook_id}";
@@ -82,8 +81,7 @@ final class WebhooksEndpoints {
         RecordRequest<NewWebhook> form = RecordRequest.of(NewWebhook.class, put.method(), put.path());
         Verb.Reader<Verb.Intent<Webhooks>> reader = request -> plain.reader()
                 .read(request)
-                .then(intent -> Read.good(
-                        request.writes(CURSORS_FORMAT) ? form.read(request).place(intent) : intent));
+                .then(intent -> Read.good(form.read(request).place(intent)));
         return put.with(put.fields(), put.id(), new Verb.Submit<>(plain.result(), plain.successes(), reader));
     }
 }

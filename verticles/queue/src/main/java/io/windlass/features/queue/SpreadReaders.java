@@ -1,6 +1,5 @@
 package io.windlass.features.queue;
 
-import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.SpreadTopics;
@@ -17,10 +16,9 @@ public record SpreadReaders() implements RowLookup<Topics, List<SpreadReaders.Re
     /** A group with an offset in a topic. */
     public record Reading(Topic.Id topic, String group) {}
 
-    /** Whether any topic is spread, and all nodes know this question. */
+    /** Whether any topic is spread. */
     public static boolean mayExist(SharedTable.Source tables) {
-        return tables.writes(ReviseQueue.FORMAT)
-                && !SpreadTopics.of(tables).names().isEmpty();
+        return !SpreadTopics.of(tables).names().isEmpty();
     }
 
     /** Asks all logs. */

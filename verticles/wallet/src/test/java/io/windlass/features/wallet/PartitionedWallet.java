@@ -47,7 +47,6 @@ public final class PartitionedWallet {
     private int partitions;
     private int first = 1;
     private boolean writesDetails = true;
-    private int format = Integer.MAX_VALUE;
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
     public PartitionedWallet() {
@@ -73,11 +72,6 @@ public final class PartitionedWallet {
     public PartitionedWallet crossInRuns(boolean isNew) {
         group.partitions().forEach(run -> run.fallBack(!isNew));
         return this;
-    }
-
-    /** Lets the edge read requests as in a cluster that writes {@code inUse}. */
-    public void readInFormat(int inUse) {
-        format = inUse;
     }
 
     /** The id of the customer in a partition, from 1. */
@@ -193,7 +187,7 @@ public final class PartitionedWallet {
                 .findFirst()
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
-        Request request = ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw))).inFormat(format);
+        Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
             Answer answer = submit(good(submit.reader().read(request)));
             if (answer instanceof Answer.Accepted accepted) {

@@ -45,7 +45,7 @@ final class NodeParts {
             return Optional.of("endpoint "
                     + endpoint.number()
                     + " "
-                    + Format3Fields.of(endpoint).hashCode());
+                    + PositionalFields.of(endpoint).hashCode());
         }
         if (value instanceof Page<?> page) {
             return Optional.of(page.method() + " " + page.path());

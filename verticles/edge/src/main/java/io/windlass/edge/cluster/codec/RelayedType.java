@@ -1,5 +1,6 @@
 package io.windlass.edge.cluster.codec;
 
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.Handles;
 import io.windlass.kernel.record.Kinds;
 import io.windlass.kernel.record.Since;
@@ -87,7 +88,7 @@ record RelayedType(
 
     /** Reads the first {@code count} components; the others get their defaults. */
     Object read(int count, ValueInput in) {
-        if (count < count(Format3Names.FORMAT) || count > components.size()) {
+        if (count < count(FormatFeature.OLDEST_WRITTEN) || count > components.size()) {
             throw new UnknownValueException("the type " + number);
         }
         Object[] values = new Object[components.size()];

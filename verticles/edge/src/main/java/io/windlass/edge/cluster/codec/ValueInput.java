@@ -16,7 +16,6 @@ final class ValueInput {
     /** Far beyond any relayed value, and far below the stack of a loop. */
     private static final int DEPTH_MAX = 200;
 
-    private final Format3Names names = new Format3Names();
     private final Source source;
     private final Codecs codecs;
     private int depth;
@@ -56,10 +55,6 @@ final class ValueInput {
             case ValueKind.ANSWER -> codecs.replies().read(source).answer();
             case ValueKind.DOCUMENT -> RecordedDocument.read(source);
             case ValueKind.NUMBERED -> RelayedType.numbered(source.u16()).read(source.u8(), this);
-            case Format3Names.CONSTANT, Format3Names.RECORD -> {
-                RelayedType type = names.read(kind, source);
-                yield type.read(type.count(Format3Names.FORMAT), this);
-            }
             default -> throw new UnknownValueException("the kind " + kind);
         };
     }

@@ -2,7 +2,7 @@ package io.windlass.edge.cluster.codec;
 
 /**
  * The first byte of a relayed value, which its content follows. Nothing stores these bytes. Little-endian.
- * {@link Format3Names} has two more kinds.
+ * The kinds 16 and 18 are retired.
  *
  * <pre>
  * NUMBERED   the number of a {@link RelayedType} u16 | count u8 | that many components of a record, as values

@@ -17,7 +17,6 @@ import java.util.SortedMap;
 
 /** Writes one relayed value, see {@link ValueKind}. */
 final class ValueOutput {
-    private final Format3Names names = new Format3Names();
     private final Sink sink;
     private final Codecs codecs;
     private final int format;
@@ -74,9 +73,7 @@ final class ValueOutput {
 
     private void numbered(RelayedType type, Object value) {
         int count = type.count(format);
-        if (format > Format3Names.FORMAT || !names.write(type, sink)) {
-            sink.u8(ValueKind.NUMBERED).u16(type.number()).u8(count);
-        }
+        sink.u8(ValueKind.NUMBERED).u16(type.number()).u8(count);
         type.write(value, count, this);
     }
 

@@ -28,13 +28,8 @@ public interface Origin {
         return false;
     }
 
-    /** The oldest form that holds the request, so that a node of the previous release can serve it. */
-    default Origin forPeers() {
-        return this;
-    }
-
     /** The origin of any request, if it has one. */
     static Optional<Origin> of(Request request) {
-        return request instanceof Relayable relayable ? relayable.origin().map(Origin::forPeers) : Optional.empty();
+        return request instanceof Relayable relayable ? relayable.origin() : Optional.empty();
     }
 }

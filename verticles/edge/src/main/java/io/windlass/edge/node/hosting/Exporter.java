@@ -22,9 +22,6 @@ final class Exporter {
     /** The number of idle polls after which the sink's position is checked again. */
     private static final int IDLE_LOOKS = 10;
 
-    /** The pause between two questions to a sink that wants nothing. */
-    private static final long IDLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
     /** A split waits this long for a frame that is on its way. */
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -69,10 +66,6 @@ final class Exporter {
         }
     }
 
-    boolean isInUse() {
-        return !sink.isIdle();
-    }
-
     /** Stops exporting, because the partition is stopping. */
     void end() {
         hasEnded = true;
@@ -93,11 +86,6 @@ final class Exporter {
             noteAcknowledged(partition);
         } else if (taken == UNKNOWN) {
             ask(partition, noted(partition));
-        } else if (sink.isIdle()) {
-            if (taken < partition.committed().sequence()) {
-                isBusy = true;
-                loop.schedule(() -> ask(partition, taken), IDLE_PAUSE_NANOS);
-            }
         } else if (taken < partition.committed().sequence()) {
             isBusy = true;
             isSending = true;
@@ -116,12 +104,11 @@ final class Exporter {
     private void ask(Partition partition, long noted) {
         isBusy = true;
         isBehind = true;
-        long newest = partition.committed().sequence();
         sink.resume(
                 partition.events().ancestry(),
                 noted,
                 known -> loop.execute(() -> {
-                    taken = sink.isIdle() ? newest : known;
+                    taken = known;
                     next(partition);
                 }));
     }

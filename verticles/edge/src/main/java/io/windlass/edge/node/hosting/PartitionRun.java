@@ -127,10 +127,10 @@ final class PartitionRun {
         return consensus.isRecovered();
     }
 
-    /** Exports, and keeps checking the position of each sink in use, since an outside system can lose data. */
+    /** Exports, and keeps checking the position of each sink, since an outside system can lose data. */
     void export(Deadlines deadlines) {
         export();
-        if (exporters.stream().anyMatch(Exporter::isInUse)) {
+        if (!exporters.isEmpty()) {
             deadlines.again();
         }
     }

@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /** A thread that drives the Raft members of many partitions in {@link RaftRounds}, with one journal for their logs. */
 public final class RaftVerticle extends LoopVerticle {
@@ -34,12 +33,10 @@ public final class RaftVerticle extends LoopVerticle {
      * A thread and a journal with this name.
      *
      * @param network runs a task on the loop of the connections to other nodes
-     * @param format the format that the cluster writes
      */
-    public RaftVerticle(String name, NodeResources machine, Consumer<Runnable> network, IntSupplier format) {
+    public RaftVerticle(String name, NodeResources machine, Consumer<Runnable> network) {
         super("raft-" + name);
-        var journal = new RaftJournal.Settings(
-                name, JOURNAL_BLOCK_BYTES, JOURNAL_BLOCKS, () -> format.getAsInt() >= RaftJournal.FORMAT);
+        var journal = new RaftJournal.Settings(name, JOURNAL_BLOCK_BYTES, JOURNAL_BLOCKS);
         this.rounds = new RaftRounds(this, network, new RaftJournal(machine.disk(), machine.entropy(), journal));
     }
 

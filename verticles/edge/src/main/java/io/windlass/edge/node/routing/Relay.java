@@ -9,6 +9,7 @@ import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +129,9 @@ final class Relay {
     }
 
     byte[] encode(Object value) {
-        return forwarding.codecs().encode(value, forwarding.format().inUse());
+        // A starting node has yet to learn the format in use.
+        int format = Math.max(forwarding.format().inUse(), FormatFeature.OLDEST_WRITTEN);
+        return forwarding.codecs().encode(value, format);
     }
 
     /** Empty for a value of another version. That is logged once, since its request only times out. */

@@ -22,11 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Values travel by number, or by the names of 0.3.0, and a node builds only numbered ones. */
+/** Values travel by number, and a node builds only numbered ones. */
 class ValueCodecTest {
-    private static final String ID = "io/windlass/base/wire/Id128".replace('/', '.');
-    private static final int ID_HASH = 0x23a2c48f;
-
     private final Codecs codecs = new Codecs(List.of(), List.of());
 
     private record Unnumbered() {}
@@ -52,23 +49,21 @@ class ValueCodecTest {
                 new Id128(3, 4),
                 List.of(Freshness.Consistency.values()));
 
-        assertEquals(values, codecs.decode(codecs.encode(values, 3)));
         assertEquals(values, codecs.decode(codecs.encode(values, 4)));
+        assertEquals(values, codecs.decode(codecs.encode(values, 5)));
     }
 
     @Test
-    void aRecordHasItsReleasedNameInFormat3AndOnlyANumberAfterwards() {
-        assertArrayEquals(id(named(ID, ID_HASH)), codecs.encode(new Id128(1, 2), 3));
+    void aRecordTravelsByItsNumber() {
         assertArrayEquals(id(new Sink(0).u8(20).u16(7).u8(2)), codecs.encode(new Id128(1, 2), 4));
     }
 
     @Test
-    void anUnknownNumberNameOrHashIsRefused() {
+    void anUnknownNumberCountOrKindIsRefused() {
         assertUnknown(id(new Sink(0).u8(20).u16(0)));
         assertUnknown(id(new Sink(0).u8(20).u16(7).u8(1)));
         assertUnknown(id(new Sink(0).u8(20).u16(7).u8(3)));
-        assertUnknown(id(named(ID, ID_HASH + 1)));
-        assertUnknown(id(named(Unnumbered.class.getName(), 1)));
+        assertUnknown(id(new Sink(0).u8(18)));
         assertThrows(Invariant.class, () -> codecs.encode(new Unnumbered(), 4));
     }
 
@@ -85,12 +80,12 @@ class ValueCodecTest {
         record Grown(
                 long id,
                 @Since(2) String name,
-                @Since(4) int size,
-                @Since(4) Optional<Double> share) {}
+                @Since(5) int size,
+                @Since(5) Optional<Double> share) {}
         Grown grown = new Grown(1, "a", 2, Optional.of(0.5));
 
-        assertEquals(new Grown(1, "a", 0, Optional.empty()), relayed(grown, 3));
-        assertEquals(grown, relayed(grown, 4));
+        assertEquals(new Grown(1, "a", 0, Optional.empty()), relayed(grown, 4));
+        assertEquals(grown, relayed(grown, 5));
     }
 
     private Object relayed(Record value, int format) {
@@ -101,10 +96,6 @@ class ValueCodecTest {
         Object read = type.read(type.count(format), new ValueInput(source, codecs));
         assertEquals(0, source.remaining());
         return read;
-    }
-
-    private static Sink named(String name, int hash) {
-        return new Sink(0).u8(18).u16(0).text(name).u32(hash);
     }
 
     private static byte[] id(Sink head) {

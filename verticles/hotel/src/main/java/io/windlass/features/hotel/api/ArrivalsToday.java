@@ -8,7 +8,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -55,9 +54,6 @@ record ArrivalsToday(ArrivalsToday.Asked asked, long nowNanos) implements RowLoo
     }
 
     private static Plan<Hotels> plan(Asked asked, Request request) {
-        if (!request.writes(Pages.FORMAT)) {
-            return partitions -> Plan.refuse(FormatFeature.TOO_NEW);
-        }
         return partitions -> Plan.readAll(partitions, new ArrivalsToday(asked, request.timeNanos()))
                 .map(parts -> {
                     List<Count> all = Pages.joined(parts, Count::hotelId);

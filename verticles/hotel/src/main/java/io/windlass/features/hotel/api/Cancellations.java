@@ -2,15 +2,9 @@ package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.CancelStay;
-import io.windlass.features.hotel.rules.CancelReservation;
-import io.windlass.features.hotel.rules.CancelReservation.Terms;
-import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelDocuments;
-import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
-import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -21,13 +15,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.rule.Moment;
-import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,56 +53,11 @@ final class Cancellations {
         if (isByHotel && !user.isEmpty()) {
             return Senders.forbidden("by");
         }
-        if (request.writes(Bill.FORMAT)) {
-            BillCommand first = isDryRun
-                    ? new BillCommand.CheckCards(id, user, false)
-                    : new CancelStay(id, user, isByHotel, reason, false);
-            // The dry run of a cancelled stay tells how its refund stands.
-            return Read.good(partitions -> Plan.submit(route, first)
-                    .then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
-        }
-        if (!user.isEmpty()) {
-            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
-        }
-        TermsQuestion question = new TermsQuestion(id);
-        return Read.good(partitions -> Plan.ask(route, question)
-                .then(() -> Plan.submit(
-                        route,
-                        new CancelReservation(id, reason, isDryRun, isByHotel ? Terms.OF_HOTEL : question.terms))));
-    }
-
-    /** Computes the refund deadlines in the hotel's time zone. */
-    private static final class TermsQuestion implements Question<Hotels> {
-        private final Reservation.Id id;
-        private List<Terms> terms = List.of();
-
-        TermsQuestion(Reservation.Id id) {
-            this.id = id;
-        }
-
-        @Override
-        public Finding<Hotels> ask(Hotels committed, Moment now) {
-            Optional<Reservation> found = committed.reservations.find(id);
-            if (found.isEmpty()) {
-                return new Finding.Found<>(Answer.rejected(HotelRejection.RESERVATION_NOT_FOUND));
-            }
-            Hotel hotel = committed.hotels.find(id.hotelId()).orElseThrow();
-            ZoneId zone = ZoneId.of(hotel.profile().timeZone());
-            terms = found.get().cancellation().stream()
-                    .sorted(Comparator.comparingInt(Hotel.RefundStep::daysBefore)
-                            .reversed())
-                    .map(step -> terms(found.get().stay(), step, zone))
-                    .toList();
-            return new Finding.Found<>(Answer.done());
-        }
-
-        /** A step applies until the end of its last day. */
-        private static Terms terms(Stay stay, Hotel.RefundStep step, ZoneId zone) {
-            long end = stay.checkIn()
-                    .minusDays(step.daysBefore() - 1L)
-                    .atStartOfDay(zone)
-                    .toEpochSecond();
-            return new Terms(end * 1_000_000_000, step.refundPercent());
-        }
+        BillCommand first = isDryRun
+                ? new BillCommand.CheckCards(id, user, false)
+                : new CancelStay(id, user, isByHotel, reason, false);
+        // The dry run of a cancelled stay tells how its refund stands.
+        return Read.good(partitions -> Plan.submit(route, first)
+                .then(() -> Plan.submit(route, new CancelStay(id, user, isByHotel, reason, true))));
     }
 }

@@ -3,7 +3,6 @@ package io.windlass.features.hotel.api;
 import io.windlass.features.hotel.billing.Amendment;
 import io.windlass.features.hotel.rules.Rebooking;
 import io.windlass.features.hotel.state.Bill;
-import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.HotelRejection;
@@ -32,11 +31,8 @@ final class ChangeQuotes {
             .<Hotels, Simulating>asks(
                     Simulating.class,
                     Quote.class,
-                    (asked, request) -> (committed, now) -> new Finding.Found<>(quote(
-                            committed,
-                            asked,
-                            Math.max(now.timeNanos(), request.timeNanos()),
-                            request.writes(Bill.FORMAT))));
+                    (asked, request) -> (committed, now) -> new Finding.Found<>(
+                            quote(committed, asked, Math.max(now.timeNanos(), request.timeNanos()))));
 
     /** A request to price a change. */
     private record Simulating(
@@ -65,23 +61,20 @@ final class ChangeQuotes {
 
     private ChangeQuotes() {}
 
-    private static Answer quote(Hotels committed, Simulating asked, long nowNanos, boolean hasBills) {
+    private static Answer quote(Hotels committed, Simulating asked, long nowNanos) {
         Optional<Reservation> now = committed.reservations.find(asked.id);
         if (now.isEmpty()) {
             return Answer.rejected(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Bill bill = committed.bill(now.get());
         LocalDate today = committed.today(asked.id, nowNanos);
-        Rebooking rebooking = new Rebooking(
-                committed, now.get(), asked.wish, hasBills ? Amendment.firstOpen(bill, today) : LocalDate.EPOCH);
+        Rebooking rebooking = new Rebooking(committed, now.get(), asked.wish, Amendment.firstOpen(bill, today));
         Optional<Answer> refusal = rebooking.refusal(nowNanos);
         if (refusal.isPresent()) {
             return refusal.get();
         }
         Folio.Target target = rebooking.target();
-        Amendment next = hasBills
-                ? Amendment.of(committed, now.get(), target, today, asked.by.equals(Optional.of("hotel")))
-                : new Amendment(target, Charges.of(target, List.of(), true));
+        Amendment next = Amendment.of(committed, now.get(), target, today, asked.by.equals(Optional.of("hotel")));
         long total = next.charges().total(bill.taxes());
         Denomination money = committed.money(asked.id);
         return Answer.done(new Quote(

@@ -3,10 +3,6 @@ package io.windlass.features.hotel.api;
 import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
 import io.windlass.features.hotel.billing.PayBill;
-import io.windlass.features.hotel.rules.PayFromWallet;
-import io.windlass.features.hotel.rules.PayOnline;
-import io.windlass.features.hotel.rules.PayReservation;
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
@@ -71,15 +67,10 @@ final class Checkouts {
         String url = paying.returnUrl.orElse("");
         String user = request.principal().user().orElse("");
         PaymentSettings.Ticket ticket = account.isEmpty() ? payments.ticket(request.tenant()) : PayBill.NO_TICKET;
-        boolean hasBills = request.writes(Bill.FORMAT);
-        return intent(id, paying.accountId.orElse(PaymentOrder.HOME), place -> {
-            if (hasBills) {
-                return new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket);
-            }
-            return account.isEmpty()
-                    ? new PayOnline(id, url, ticket, place)
-                    : new PayFromWallet(new PayReservation(id, account, place));
-        });
+        return intent(
+                id,
+                paying.accountId.orElse(PaymentOrder.HOME),
+                place -> new PayBill(id, user, new TransferOrder.Party(account, place), url, ticket));
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -1,6 +1,5 @@
 package io.windlass.features.hotel.api;
 
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.GuestIndex;
 import io.windlass.features.hotel.state.Hotels;
@@ -12,7 +11,6 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -114,7 +112,7 @@ final class ListGuestReservations implements Plan<Hotels> {
     /** An end user lists its own reservations, or those that its account has paid. */
     static Read<Plan<Hotels>> of(Asked asked, Request request) {
         if (asked.email.isEmpty() && asked.accountId.isEmpty()) {
-            return Senders.user(request, asked.user).then(user -> Read.good(ofUser(asked, user, request)));
+            return Senders.user(request, asked.user).then(user -> Read.good(ofUser(asked, user)));
         }
         Optional<String> user = request.principal().user();
         ListGuestReservations list = new ListGuestReservations(asked);
@@ -137,14 +135,12 @@ final class ListGuestReservations implements Plan<Hotels> {
                 .map(found -> found.stream().map(one -> one.booking.id()).toList());
     }
 
-    private static Plan<Hotels> ofUser(Asked asked, String user, Request request) {
+    private static Plan<Hotels> ofUser(Asked asked, String user) {
         if (user.isEmpty()) {
             return new ListGuestReservations(asked);
         }
         Asked own = new Asked(asked.tenant, asked.email, asked.accountId, asked.limit, asked.cursor, Optional.of(user));
-        return request.writes(Bill.FORMAT)
-                ? new ListGuestReservations(own)
-                : partitions -> Plan.refuse(FormatFeature.TOO_NEW);
+        return new ListGuestReservations(own);
     }
 
     @Override

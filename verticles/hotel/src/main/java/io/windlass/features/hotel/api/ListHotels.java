@@ -1,19 +1,17 @@
 package io.windlass.features.hotel.api;
 
 import io.windlass.features.hotel.state.Hotel;
-import io.windlass.features.hotel.state.HotelTerms;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
-import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.Cut;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +24,7 @@ record ListHotels(
 
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
-        implements Survey<List<Hotel.Told>>, RowLookup<Hotels, List<Hotel.Told>> {
+        implements Plan<Hotels>, RowLookup<Hotels, List<Hotel.Told>> {
     /** A page of hotels. */
     record HotelList(
             @Property("The hotels, by id.") List<Hotel.Told> hotels,
@@ -34,7 +32,7 @@ record ListHotels(
 
     static Endpoint<Hotels> endpoint() {
         return RecordEndpoint.get(612, "/v1/hotels", Endpoint.Scope.READ, "Lists the hotels")
-                .serves(ListHotels.class, form -> Pages.indexed(RecordEndpoint.result(HotelList.class), form::read));
+                .reads(ListHotels.class, HotelList.class, (list, request) -> list);
     }
 
     @Override
@@ -49,21 +47,11 @@ record ListHotels(
     }
 
     @Override
-    public List<Hotel.Told> part(Cut cut, Moment moment) {
-        return Pages.first(
-                all -> HotelTerms.forEachHotel(cut, hotel -> {
-                    if (hotel.id().tenant() == tenant) {
-                        all.accept(hotel.told());
-                    }
-                }),
-                ListHotels::id,
-                prefix,
-                cursor,
-                limit);
+    public Step<Hotels, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, this).map(this::join);
     }
 
-    @Override
-    public Answer join(List<List<Hotel.Told>> parts) {
+    private Answer join(List<List<Hotel.Told>> parts) {
         List<Hotel.Told> all = Pages.joined(parts, ListHotels::id);
         return Answer.done(new HotelList(all.stream().limit(limit).toList(), Pages.next(all, limit, ListHotels::id)));
     }

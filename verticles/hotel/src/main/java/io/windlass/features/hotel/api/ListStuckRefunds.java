@@ -39,9 +39,8 @@ record ListStuckRefunds(
 
     @Override
     public Step<Hotels, Answer> begin(int partitions) {
-        RowLookup<Hotels, List<Booking>> look =
-                cursor.isEmpty() ? new Look(tenant, limit + 1) : new LookAfter(tenant, limit + 1, cursor);
-        return Plan.readAll(partitions, look).map(this::page);
+        return Plan.readAll(partitions, new LookAfter(tenant, limit + 1, cursor))
+                .map(this::page);
     }
 
     private Answer page(List<List<Booking>> parts) {
@@ -54,8 +53,8 @@ record ListStuckRefunds(
         return booking.id().reservationId();
     }
 
-    /** The first page, in the form that nodes of 0.3.0 know. */
-    private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
+    /** The first page, in the form that nodes of 0.4.0 send. */
+    record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
         @Override
         public List<Booking> read(Hotels committed, Moment now) {
             return new LookAfter(tenant, room, Optional.empty()).read(committed, now);

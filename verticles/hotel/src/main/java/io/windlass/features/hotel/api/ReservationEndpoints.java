@@ -7,7 +7,6 @@ import static io.windlass.kernel.record.RecordEndpoint.get;
 import io.windlass.features.hotel.billing.DraftForUser;
 import io.windlass.features.hotel.rules.MakeDraft;
 import io.windlass.features.hotel.rules.MakeDraftOnce;
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Booking;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
@@ -86,7 +85,7 @@ public final class ReservationEndpoints {
     private static Read<Verb.Intent<Hotels>> draft(Request request, PaymentSettings payments) {
         MakeDraft draft = DRAFT.read(request);
         Route route = Route.of(request.tenant(), draft.stay().hotelId());
-        if (request.find(USER).isPresent() || (request.principal().user().isPresent() && request.writes(Bill.FORMAT))) {
+        if (request.find(USER).isPresent() || request.principal().user().isPresent()) {
             String key = request.find(KEY)
                     .orElseGet(() -> payments.ticket(request.tenant()).token());
             // No name has a line break, so each user has keys of its own.

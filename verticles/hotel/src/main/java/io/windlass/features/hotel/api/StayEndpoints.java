@@ -5,8 +5,6 @@ import io.windlass.features.hotel.billing.BillCommand;
 import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.rules.ChangeReservation;
 import io.windlass.features.hotel.rules.RequestedChange;
-import io.windlass.features.hotel.rules.StayCommand;
-import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.HotelDocuments;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
@@ -73,7 +71,7 @@ public final class StayEndpoints {
                                 form -> new Verb.Submit<>(
                                         RecordEndpoint.result(HotelDocuments.RepeatedRefund.class),
                                         successes,
-                                        request -> repeat(form.read(request), request.writes(Bill.FORMAT)))),
+                                        request -> repeat(form.read(request)))),
                 RecordEndpoint.post(
                                 636,
                                 PATH + "/erase-guest",
@@ -88,14 +86,11 @@ public final class StayEndpoints {
                         Reservation.Id.class,
                         RecordEndpoint.result(HotelDocuments.Attendance.class),
                         Answer.Success.DONE,
-                        (id, request) -> Read.good(attend(id, status, request)));
+                        (id, request) -> Read.good(attend(id, status)));
     }
 
-    private static Plan<Hotels> attend(Reservation.Id id, Reservation.Status status, Request request) {
+    private static Plan<Hotels> attend(Reservation.Id id, Reservation.Status status) {
         Route route = Route.of(id.tenant(), id.reservationId());
-        if (!request.writes(Bill.FORMAT)) {
-            return partitions -> Plan.submit(route, new StayCommand.NoteAttendance(id, status));
-        }
         Plan<Hotels> attend = partitions -> Plan.submit(route, new BillCommand.AttendStay(id, status));
         return status == Reservation.Status.CHECKED_IN
                 ? partitions -> Plan.submit(route, new BillCommand.CheckCards(id, "", true))
@@ -114,18 +109,14 @@ public final class StayEndpoints {
         return Checkouts.intent(id, asked.accountId().orElse(PaymentOrder.HOME), place -> {
             ChangeReservation change =
                     new ChangeReservation(asked, ticket, place, request.find(Preconditions.IF_MATCH));
-            return request.writes(Bill.FORMAT) || Senders.isHotel(request)
-                    ? new AmendStay(change, Senders.isHotel(request))
-                    : change;
+            return new AmendStay(change, Senders.isHotel(request));
         });
     }
 
-    private static Read<Verb.Intent<Hotels>> repeat(Repeating asked, boolean hasBills) {
+    private static Read<Verb.Intent<Hotels>> repeat(Repeating asked) {
         return Checkouts.intent(asked.id, asked.accountId.orElse(asked.id.reservationId()), place -> {
             Optional<TransferOrder.Party> account = asked.accountId.map(name -> new TransferOrder.Party(name, place));
-            return hasBills
-                    ? new BillCommand.RefundAgain(asked.id, account)
-                    : new StayCommand.RepeatRefunds(asked.id, account);
+            return new BillCommand.RefundAgain(asked.id, account);
         });
     }
 }

@@ -77,16 +77,6 @@ record OnlineSettled(SettleOnline cause, long total, Online online) implements H
         };
     }
 
-    /** The answer while the checkout page is open. */
-    static Answer waiting(Hotels state, Reservation now, Moment moment) {
-        return page(
-                state,
-                now.id(),
-                state.money(now.id()).format(state.total(now)),
-                now.money().online(),
-                state.whereabouts.position(moment, now.money().paid()));
-    }
-
     private static Answer page(Hotels state, Reservation.Id id, String total, Online online, String position) {
         return new Answer.Accepted(
                 Success.PENDING,

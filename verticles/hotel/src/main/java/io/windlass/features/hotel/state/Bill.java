@@ -42,9 +42,6 @@ public record Bill(
         Optional<TransferOrder.Party> successor,
         Optional<Annulment> annulment,
         Folio.Schedule schedule) {
-    /** The format that has bills. */
-    public static final int FORMAT = 4;
-
     public static final int TENDERS_MAX = 50;
 
     /** The answer to a request that meets a reservation on its way from format 3 to its bill. */

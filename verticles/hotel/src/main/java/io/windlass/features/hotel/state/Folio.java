@@ -30,9 +30,6 @@ public record Folio(
     static final RecordTable<Reservation.Id, Folio> ROWS =
             RecordTable.of("reservation-folios", Reservation.Id.class, Folio.class);
 
-    /** With this many movements no change adds one, which leaves room for all refunds. */
-    public static final int MOVEMENTS_MAX = 20;
-
     /**
      * A stay after a change.
      *

@@ -3,11 +3,7 @@ package io.windlass.features.hotel.state;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
-import io.windlass.kernel.table.Cut;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * A hotel's data of format 3.
@@ -26,20 +22,5 @@ public record HotelTerms(Hotel.Id id, boolean isDeleted, List<Tax> taxes) {
                     hotel.id(),
                     taxes.stream().map(tax -> tax.stated(hotel.money())).toList());
         }
-    }
-
-    /** The hotels of a cut that are not deleted. */
-    public static void forEachHotel(Cut cut, Consumer<Hotel> reader) {
-        Set<Hotel.Id> deleted = new HashSet<>();
-        ROWS.forEach(cut, terms -> {
-            if (terms.isDeleted) {
-                deleted.add(terms.id);
-            }
-        });
-        Hotel.ROWS.forEach(cut, hotel -> {
-            if (!deleted.contains(hotel.id())) {
-                reader.accept(hotel);
-            }
-        });
     }
 }

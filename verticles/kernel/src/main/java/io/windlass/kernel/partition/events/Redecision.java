@@ -89,6 +89,10 @@ public final class Redecision {
             command.touch(state);
             command.touchBehind(state);
             Outcome<S> outcome = found.hosted().feature().decide(command, state, moment);
+            if (outcome.equals(Outcome.retired())) {
+                commands--;
+                return 1;
+            }
             Optional<String> other = difference(outcome, behind);
             other.ifPresent(now -> note(found, moment, now));
             return other.isEmpty() ? matching((Outcome.Logged<S>) outcome, behind) : 1;

@@ -39,7 +39,7 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
         Read<Request> read = ReadRequest.read(0, live.shared(), found.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()
-                : call(found.verb(), ((ReadRequest) ((Read.Good<Request>) read).value()).inFormat(live.format));
+                : call(found.verb(), ((Read.Good<Request>) read).value());
     }
 
     private Answer call(Verb<S> verb, Request request) {

@@ -58,8 +58,8 @@ public final class LiveRun<S> {
     private final List<Entry> log = new ArrayList<>();
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
 
-    /** The format that the requests of a {@link CalledFeature} see. */
-    public int format = Integer.MAX_VALUE;
+    /** Gives the rule that decides a command, so that a test can log the events of an earlier release. */
+    public UnaryOperator<Command<S>> rules = UnaryOperator.identity();
 
     private int committedCount;
     long time = FIRST_NANOS;
@@ -356,7 +356,8 @@ public final class LiveRun<S> {
             command.touch(readOnly);
             command.touchBehind(readOnly);
         });
-        Outcome<S> outcome = aged.read(tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
+        Outcome<S> outcome =
+                aged.read(tables.ageing().decided(), () -> feature.decide(rules.apply(command), readOnly, next()));
         return fallsBack
                         && outcome instanceof Outcome.Logged<S> logged
                         && !logged.fallback().isEmpty()

@@ -18,8 +18,6 @@ public final class ReadRequest implements Request {
     private final Map<String, Object> values = new HashMap<>();
     private final Set<String> declared = new HashSet<>();
 
-    private int format = Integer.MAX_VALUE;
-
     private ReadRequest(int tenant, SharedTable shared) {
         this.tenant = tenant;
         this.shared = shared;
@@ -71,16 +69,5 @@ public final class ReadRequest implements Request {
     @Override
     public <T extends SharedTable> T shared(Class<T> type) {
         return type.isInstance(shared) ? type.cast(shared) : LentTables.of(type);
-    }
-
-    /** Makes it a request to a cluster that writes {@code inUse}. */
-    public Request inFormat(int inUse) {
-        format = inUse;
-        return this;
-    }
-
-    @Override
-    public boolean writes(int wanted) {
-        return wanted <= format;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 record Recalls<S>(LiveRun<S> run) {
     /** Checks that a just decided command with an id is now recognized as a duplicate. */
     void assertOnce(Command<S> command, Answer answer) {
-        Outcome<S> repeated = command.decide(run.decided(), run.next());
+        Outcome<S> repeated = run.rules.apply(command).decide(run.decided(), run.next());
         if (!(repeated instanceof Outcome.Recalled<S> recalled)) {
             throw new AssertionError("an id was forgotten: " + command + " -> " + repeated);
         }
@@ -36,7 +36,7 @@ record Recalls<S>(LiveRun<S> run) {
         assertTrue(sequence >= 1 && sequence <= run.log().size(), "the first use is not in the log");
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
         @SuppressWarnings("unchecked")
-        IdempotentCommand<S> recalling = (IdempotentCommand<S>) command;
+        IdempotentCommand<S> recalling = (IdempotentCommand<S>) run.rules.apply(command);
         return recalling.mismatch(run.decided(), run.event(entry).asShown(), entry.moment());
     }
 

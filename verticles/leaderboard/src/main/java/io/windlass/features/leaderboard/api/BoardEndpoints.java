@@ -47,10 +47,7 @@ public final class BoardEndpoints {
 
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
             RecordEndpoint.get(213, "/v1/leaderboards", Endpoint.Scope.READ, "Lists the leaderboards")
-                    .reads(
-                            BoardList.class,
-                            LeaderboardResults.LEADERBOARDS,
-                            (list, request) -> Read.good(list.plan(request))),
+                    .reads(BoardList.class, LeaderboardResults.LEADERBOARDS, (list, request) -> Read.good(list.plan())),
             RecordEndpoint.get(214, SETTINGS, Endpoint.Scope.READ, "Reads the settings of a leaderboard")
                     .reads(Board.class, LeaderboardResults.LEADERBOARD, BoardEndpoints::settings),
             CONDITIONS.guard(RecordEndpoint.put(

@@ -11,7 +11,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
@@ -23,12 +22,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 
-/**
- * Lists a tenant's leaderboards by id. While nodes without an index may have to answer, each round
- * reads a bounded range of their numbers in every partition.
- */
+/** Lists a tenant's leaderboards by id. */
 record BoardList(
         @Tenant int tenant,
 
@@ -39,9 +34,7 @@ record BoardList(
 
         @Property(example = "a", code = LeaderboardFields.INVALID_ID, sought = true)
         Optional<String> cursor) {
-    private static final int PER_ROUND = 4_096;
-
-    /** Stands for all numbers, which are read by the index. */
+    /** The {@code after} that makes a node of 0.4.0 read its index. */
     private static final long INDEXED = -1;
 
     /** A leaderboard, or one partition's part of it. */
@@ -73,48 +66,25 @@ record BoardList(
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
-            long last = after == INDEXED ? state.count() : Math.min(state.count(), after + PER_ROUND);
-            List<Leaderboard> rows = after == INDEXED
-                    ? state.byName
-                            .after(tenant, prefix, cursor)
-                            .limit(limit + 1L)
-                            .toList()
-                    : Pages.<Leaderboard>first(
-                            all -> LongStream.rangeClosed(after + 1, last)
-                                    .mapToObj(state::leaderboard)
-                                    .filter(row -> row.tenant() == tenant && !row.isDeleted())
-                                    .forEach(all),
-                            state::idOf,
-                            prefix,
-                            cursor,
-                            limit);
+            List<Leaderboard> rows =
+                    state.byName.after(tenant, prefix, cursor).limit(limit + 1L).toList();
             List<Listed> listed = rows.stream()
                     .map(row -> new Listed(
                             LeaderboardDocuments.Header.of(state, row),
                             BoardAnswers.Settings.of(state, row),
                             row.endsAtNanos()))
                     .toList();
-            return Lookup.done(found, new Part(listed, last < state.count()));
+            return Lookup.done(found, new Part(listed, false));
         }
     }
 
-    Plan<Leaderboards> plan(Request request) {
-        return partitions -> read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
-    }
-
-    private Plan.Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
-        return Plan.readAll(
-                        partitions,
-                        new ReadRange(tenant, after, prefix, cursor.or(() -> Optional.of(KeyRule.ID)), limit))
-                .then(parts -> {
-                    parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
-                    while (first.size() > limit + 1) {
-                        first.pollLastEntry();
-                    }
-                    return parts.stream().anyMatch(Part::hasMore)
-                            ? read(partitions, after + PER_ROUND, first)
-                            : Plan.done(page(List.copyOf(first.values())));
-                });
+    Plan<Leaderboards> plan() {
+        var range = new ReadRange(tenant, INDEXED, prefix, cursor.or(() -> Optional.of(KeyRule.ID)), limit);
+        return partitions -> Plan.readAll(partitions, range).map(parts -> {
+            NavigableMap<String, Listed> first = new TreeMap<>();
+            parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
+            return page(List.copyOf(first.values()));
+        });
     }
 
     private Answer page(List<Listed> all) {

@@ -7,7 +7,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
@@ -35,10 +34,9 @@ record FriendRanks(Request asked, List<String> users) implements Request {
             LeaderboardFields.SEASON);
 
     private static Plan<Leaderboards> plan(Request request) {
-        return partitions -> request.writes(UserRoutes.FORMAT)
-                ? new FriendRanks(request, new ArrayList<>(List.of(request.get(LeaderboardFields.USER_PATH))))
-                        .read(Optional.empty(), partitions)
-                : Plan.refuse(UserRoutes.TOO_NEW);
+        return partitions -> new FriendRanks(
+                        request, new ArrayList<>(List.of(request.get(LeaderboardFields.USER_PATH))))
+                .read(Optional.empty(), partitions);
     }
 
     private Plan.Step<Leaderboards, Answer> read(Optional<String> cursor, int partitions) {

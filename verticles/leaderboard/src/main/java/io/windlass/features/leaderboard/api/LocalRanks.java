@@ -10,8 +10,8 @@ import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.spread.RankPages;
-import io.windlass.features.leaderboard.spread.SpreadFollower;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
@@ -87,7 +87,7 @@ record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) 
     }
 
     Answer mayWatch() {
-        return leaderboard.rules().isRankedHere() || SpreadFollower.serves(request)
+        return leaderboard.rules().isRankedHere() || SpreadNames.has(request)
                 ? Answer.done()
                 : Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
     }

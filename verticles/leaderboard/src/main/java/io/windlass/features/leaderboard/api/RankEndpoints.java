@@ -148,7 +148,7 @@ public final class RankEndpoints {
         Optional<Player> player = request.find(LeaderboardFields.USER_QUERY).map(user -> Player.of(tenant, id, user));
         return Read.good(new Verb.Watching<>(
                 inquiry(request, Optional.empty(), ranks -> new Finding.Found<>(ranks.mayWatch())),
-                SpreadFollower.serves(request)
+                SpreadNames.has(request)
                         ? new SpreadFollower(request)
                         : new LeaderboardWatcher(BoardKeys.name(tenant, id), player)));
     }

@@ -17,13 +17,11 @@ import java.util.stream.LongStream;
 
 /**
  * Routes keys by the {@link KeyRule} of their group. A group gets {@link KeyRule#TAGS} unless a released version
- * has stored a key with a tag in it, or still may.
+ * has stored a key with a tag in it.
  *
  * @param edge may lag behind the partitions
  */
 public record KeyHomes(SharedTable.Source edge) {
-    private static final int TAGS_FORMAT = 4;
-
     /** The rule for a key; empty if the edge knows none and the key needs one. */
     public Optional<KeyRule> known(String key) {
         return BoardKeys.tag(key).isEmpty()
@@ -34,8 +32,8 @@ public record KeyHomes(SharedTable.Source edge) {
     /** The rule for reading a key. It writes nothing. */
     public Plan.Step<Leaderboards, KeyRule> read(String key) {
         Optional<KeyRule> known = known(key);
-        return known.isPresent() || !edge.writes(TAGS_FORMAT)
-                ? Plan.done(known.orElse(KeyRule.COLONS))
+        return known.isPresent()
+                ? Plan.done(known.get())
                 : Plan.read(Route.at(0), new HasTagRule()).map(has -> has ? KeyRule.TAGS : KeyRule.COLONS);
     }
 
@@ -56,11 +54,7 @@ public record KeyHomes(SharedTable.Source edge) {
         return why instanceof Unavailable down && down.reason() == Unavailable.Reason.STORAGE_FULL;
     }
 
-    /** Before the format is raised, an older node may store one at any time. */
     private Plan.Step<Leaderboards, Boolean> hasTaggedKeys(int partitions, long first) {
-        if (!edge.writes(TAGS_FORMAT)) {
-            return Plan.done(true);
-        }
         return Plan.readAll(partitions, new FindTagged(first)).then(all -> {
             boolean has = all.stream().anyMatch(TaggedKeys::areFound);
             return has || all.stream().noneMatch(TaggedKeys::hasMore)

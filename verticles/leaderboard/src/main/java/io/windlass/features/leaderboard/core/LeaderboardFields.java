@@ -11,7 +11,6 @@ import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.NamedType;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,9 +92,9 @@ public final class LeaderboardFields {
         return request.find(CURSOR).orElse(NumberKey.FIRST);
     }
 
-    /** Whether a list goes by offsets: it has begun so, or some nodes know no keys yet. */
+    /** Whether a list goes by offsets: its cursor is from format 3. */
     public static boolean usesOffsets(Request request) {
-        return request.find(CURSOR).map(NumberKey::isOffset).orElse(!request.writes(Pages.FORMAT));
+        return request.find(CURSOR).map(NumberKey::isOffset).orElse(false);
     }
 
     /** The season of a list. A key begins with it, so that the list outlasts the season's end. */

@@ -62,11 +62,6 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
     }
 
     @Override
-    public List<Player> players() {
-        return entries.stream().map(Entry::player).toList();
-    }
-
-    @Override
     public void write(Sink sink) {
         sink.u8(flags).u32(tenant).text(leaderboard).u32(entries.size());
         for (int i = 0; i < entries.size(); i++) {

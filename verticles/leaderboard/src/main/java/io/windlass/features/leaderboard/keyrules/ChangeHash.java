@@ -10,8 +10,6 @@ import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.StoredCode;
-import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.GuardedCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -27,7 +25,7 @@ import java.util.function.Function;
  */
 @Message(value = 0x0260, format = 3)
 public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Optional<Long> expected)
-        implements KeyCommand, GuardedCommand<Leaderboards> {
+        implements KeyCommand {
     private static final int PAIR_BYTES = 128;
 
     /** The Redis commands. */
@@ -63,11 +61,6 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
                 + pairs.stream()
                         .mapToInt(one -> PAIR_BYTES + one.field.length() + one.value.length())
                         .sum();
-    }
-
-    @Override
-    public Command<Leaderboards> guarded(Leaderboards committed, List<Command<Leaderboards>> others) {
-        return new ChangeHash(tenant, key, mode, pairs, Optional.of(version(committed)));
     }
 
     private long version(Leaderboards state) {

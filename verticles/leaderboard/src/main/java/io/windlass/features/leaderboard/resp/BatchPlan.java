@@ -8,7 +8,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.Served;
@@ -26,13 +25,12 @@ import java.util.function.IntFunction;
  * Sends each partition its lines of a batch as one {@link RunBatch}. A line with keys in several partitions runs after
  * all lines before it, and before all later ones.
  *
- * @param isCopy whether the lines replace a key, so that they must never run one by one
  * @param crossing the refusal of keys that must share a partition and do not
  */
 record BatchPlan(
         RespBatch batch,
         boolean isTransaction,
-        boolean isCopy,
+
         KeyRule rule,
         Answer crossing,
         int partitions,
@@ -106,9 +104,6 @@ record BatchPlan(
     }
 
     private Step<Leaderboards, Answer> refused(Share share, Answer why) {
-        if (why.equals(FormatFeature.TOO_NEW) && !isCopy) {
-            return new StepwiseBatch(batch, served).serve(share.lines);
-        }
         if (isTransaction) {
             return Plan.refuse(why);
         }
@@ -126,7 +121,7 @@ record BatchPlan(
         List<Line> parts = CommandParts.command(line).parts(line.arguments()).stream()
                 .map(part -> new Line(line.name(), part))
                 .toList();
-        return parts.size() == 1 ? stepwise(index) : finish(index, nested(index, List.of(), parts, false));
+        return parts.size() == 1 ? stepwise(index) : finish(index, nested(index, List.of(), parts));
     }
 
     /** Runs the plan of a line here, between partitions. */
@@ -146,14 +141,13 @@ record BatchPlan(
                 answer -> withRights(index, pending.next().apply(answer));
         return pending.action() instanceof Plan.Submit<Leaderboards> submit
                         && submit.intent().command() instanceof RunBatch inner
-                ? nested(index, inner.batch().watches(), inner.batch().lines(), true)
-                        .transform(next)
+                ? nested(index, inner.batch().watches(), inner.batch().lines()).transform(next)
                 : new Plan.Pending<>(pending.action(), next);
     }
 
-    private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines, boolean areCopy) {
+    private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines) {
         Map<Integer, Served> parts = new TreeMap<>();
-        return new BatchPlan(batch.with(watches, lines), true, areCopy, rule, crossing, partitions, parts)
+        return new BatchPlan(batch.with(watches, lines), true, rule, crossing, partitions, parts)
                 .begin()
                 .transform(end -> {
                     parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));

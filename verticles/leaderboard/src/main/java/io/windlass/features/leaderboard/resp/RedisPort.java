@@ -97,7 +97,7 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
             Answer crossing = rule == KeyRule.COLONS && !tagged.isEmpty()
                     ? BatchPlan.TAGS_IGNORED
                     : Answer.rejected(KeyRejection.CROSS_SLOT);
-            BatchPlan plan = new BatchPlan(batch, isTransaction, false, rule, crossing, partitions, served);
+            BatchPlan plan = new BatchPlan(batch, isTransaction, rule, crossing, partitions, served);
             return isTransaction && KeyRoutes.partsFamily(rule, batch.tenant(), keys, partitions)
                     ? Plan.refuse(crossing)
                     : KeyRoutes.under(rule, plan.begin());

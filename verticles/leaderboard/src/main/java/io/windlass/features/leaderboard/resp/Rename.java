@@ -5,7 +5,6 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import java.util.ArrayList;
@@ -58,11 +57,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
             more.add(to.line("PEXPIREAT", Stream.of(Long.toString(source.expiresAtMillis()))));
         }
         more.add(from.line("DEL", Stream.of()));
-        return to.replace(source.members(), List.of(watched), more)
-                .recover(why -> why.equals(FormatFeature.TOO_NEW)
-                        ? new StepwiseCopy(to, source.members()).move(from, source)
-                        : Plan.refuse(why))
-                .then(this::done);
+        return to.replace(source.members(), List.of(watched), more).then(this::done);
     }
 
     private Step<Leaderboards, Answer> done() {

@@ -9,7 +9,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.protocol.RespCommand;
 import java.math.BigDecimal;
@@ -160,11 +159,6 @@ final class SetCombination implements Plan<Leaderboards> {
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
-        return destination
-                .replace(members, watches, List.of())
-                .recover(why -> why.equals(FormatFeature.TOO_NEW)
-                        ? new StepwiseCopy(destination, members).store()
-                        : Plan.refuse(why))
-                .map(success -> KeyCommand.number(members.size()));
+        return destination.replace(members, watches, List.of()).map(success -> KeyCommand.number(members.size()));
     }
 }

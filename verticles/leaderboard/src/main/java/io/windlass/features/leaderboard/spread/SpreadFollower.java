@@ -69,10 +69,6 @@ public final class SpreadFollower implements Follower<Leaderboards> {
         this.request = request;
     }
 
-    public static boolean serves(Request request) {
-        return SpreadNames.has(request) && request.writes(SpreadQuery.FORMAT);
-    }
-
     @Override
     public long pauseMillis() {
         return PAUSE_MILLIS;

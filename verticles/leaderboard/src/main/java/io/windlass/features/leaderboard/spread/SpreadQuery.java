@@ -25,9 +25,6 @@ import java.util.stream.IntStream;
  * without concurrent writes, and may otherwise reflect only some of them.
  */
 record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
-    /** The format from which all nodes count sub-scores, and know ranges and long polls. */
-    static final int FORMAT = 4;
-
     /** The edge may know of the leaderboard before every partition has it. */
     private static final Answer OPENING =
             new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened");

@@ -199,27 +199,15 @@ public final class SpreadRanks {
 
     /** Computes the global ranks of members by counting the better scores in all partitions. */
     private Step<Leaderboards, List<Entry>> rank(List<Entry> entries) {
-        if (request.writes(SpreadQuery.FORMAT)) {
-            var count = new SpreadReaders.CountAhead(
-                    entries.stream().map(Entry::points).toList());
-            return query.readAll(partition -> count)
-                    .map(parts -> IntStream.range(0, entries.size())
-                            .mapToObj(i -> entries.get(i)
-                                    .ranked(1
-                                            + parts.stream()
-                                                    .mapToLong(ahead -> ahead.get(i))
-                                                    .sum()))
-                            .toList());
-        }
-        List<Long> scores =
-                entries.stream().map(entry -> entry.points().first()).distinct().toList();
-        return query.readAll(partition -> new SpreadReaders.CountAbove(scores))
-                .map(parts -> entries.stream()
-                        .map(entry -> entry.ranked(parts.stream()
-                                        .mapToLong(above ->
-                                                above.get(entry.points().first()))
-                                        .sum()
-                                + 1))
+        var count =
+                new SpreadReaders.CountAhead(entries.stream().map(Entry::points).toList());
+        return query.readAll(partition -> count)
+                .map(parts -> IntStream.range(0, entries.size())
+                        .mapToObj(i -> entries.get(i)
+                                .ranked(1
+                                        + parts.stream()
+                                                .mapToLong(ahead -> ahead.get(i))
+                                                .sum()))
                         .toList());
     }
 

@@ -13,10 +13,8 @@ import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.lineage.Lineage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 
 /** The reads of one partition's part of a spread leaderboard. */
 final class SpreadReaders {
@@ -95,16 +93,6 @@ final class SpreadReaders {
                                     .map(state.view()::size)
                                     .orElse(0))
                             .toList());
-        }
-    }
-
-    /** Counts the members above each score, for nodes of format 3. */
-    record CountAbove(List<Long> scores) implements Reader<Map<Long, Long>> {
-        @Override
-        public Map<Long, Long> read(Leaderboards state, Leaderboard there) {
-            Map<Long, Long> above = new TreeMap<>();
-            scores.forEach(score -> above.put(score, (long) state.view().above(there, score)));
-            return above;
         }
     }
 

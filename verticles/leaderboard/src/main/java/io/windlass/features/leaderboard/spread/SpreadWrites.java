@@ -11,7 +11,6 @@ import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.ExtendedDocument;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
@@ -55,10 +54,6 @@ public final class SpreadWrites {
 
     public static Step<Leaderboards, Answer> openRanges(
             Request request, BoardCommand.CreateLeaderboard creation, List<Long> bounds, int partitions) {
-        if (!request.writes(SpreadQuery.FORMAT)) {
-            return Plan.refuse(
-                    new Unavailable(Unavailable.Reason.STARTING, "partition range needs format 4: finish the upgrade"));
-        }
         return Plan.read(Route.at(0), new ReadNumber())
                 .then(lowest -> Plan.submit(
                         Route.shared(request.tenant()),

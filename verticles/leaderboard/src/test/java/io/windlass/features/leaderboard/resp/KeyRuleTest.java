@@ -55,17 +55,12 @@ class KeyRuleTest {
     private final CalledGroup<Leaderboards> group =
             CalledGroup.of(feature, PARTITIONS).withSpreadPlans();
     private final List<WatchedKey> watches = new ArrayList<>();
-    private SharedTable.Source edge = new Edge(group, 4);
+    private SharedTable.Source edge = new Edge(group);
 
-    private record Edge(CalledGroup<Leaderboards> group, int inUse) implements SharedTable.Source {
+    private record Edge(CalledGroup<Leaderboards> group) implements SharedTable.Source {
         @Override
         public <T extends SharedTable> T shared(Class<T> type) {
             return type.cast(group.partitions().get(0).shared());
-        }
-
-        @Override
-        public boolean writes(int format) {
-            return format <= inUse;
         }
     }
 
@@ -118,26 +113,13 @@ class KeyRuleTest {
     @Test
     void storedKeysWithoutTagsAndReadsDecideNothing() {
         sendAsReleased("ZADD game:{} 1 a");
-        edge = new Edge(group, 3);
         assertEquals("0", send("ZCARD game:{u1}"));
         assertEquals("0 0", exec("ZCARD game:{u1}", "EXISTS game:{u1} {u2}"));
-        edge = new Edge(group, 4);
 
         group.call("POST /v1/leaderboards", "id", "game:{u1}");
 
         assertEquals(Set.of(home("u1")), holders("game:{u1}"));
         assertEquals("1", send("ZCARD game:{}"));
-    }
-
-    @Test
-    void aWriteInFormat3FixesTheOldRuleBeforeItArrives() {
-        edge = new Edge(group, 3);
-        watch(List.of("game:{u1}"));
-        edge = new Edge(group, 4);
-
-        assertEquals("1", exec("ZADD game:{u1} 1 a"));
-
-        assertEquals(Set.of(home("game")), holders("game:{u1}"));
     }
 
     @Test

@@ -21,7 +21,6 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.Served;
@@ -255,35 +254,6 @@ class RunBatchTest {
 
         assertEquals(JsonText.of(RunBatch.TOO_LARGE), exec(lines.toArray(String[]::new)));
         assertEquals("0", exec("ZCARD @l"));
-    }
-
-    @Test
-    void aLeaderOfFormat3GetsSingleCommands() {
-        leader = intent -> intent.command() instanceof RunBatch ? FormatFeature.TOO_NEW : group.submit(intent);
-
-        assertEquals("2 1 1 2", exec("ZADD @k 1 a 2 b", "ZREM @k a", "ZUNIONSTORE @l 1 @k", "DEL @k @l"));
-        watches.addAll(watch("k"));
-        assertEquals("1 1", exec("ZADD @k 1 a", "EXPIRE @k 900"));
-        exec("ZADD @l 3 b", "RENAME @k @l");
-        assertEquals("0 1 1 1 2", exec("EXISTS @k", "ZCARD @l", "PERSIST @l", "ZUNIONSTORE @l 2 @l @l", "ZSCORE @l a"));
-        List<WatchedKey> watched = watch("l");
-        exec("ZADD @l 5 c");
-        watches.addAll(watched);
-        assertEquals(ABORTED, exec("HSET @h a 1"));
-    }
-
-    @Test
-    void aLeaderOfFormat3RefusesAWatchedScoreThatChangesAfterTheComparison() {
-        watches.addAll(watch("k"));
-        leader = intent -> {
-            if (intent.command() instanceof RunBatch) {
-                return FormatFeature.TOO_NEW;
-            }
-            live.submit(new RunBatch(new RespBatch(0, List.of(), List.of(), List.of(line("ZADD @k 2 a")))));
-            return group.submit(intent);
-        };
-
-        assertEquals(ABORTED, exec("ZADD @k 1 a"));
     }
 
     private Answer open(String operator) {

@@ -53,9 +53,6 @@ final class PagerDutyChannel implements Channel {
         if (routingKey.isEmpty()) {
             throw config.invalid("routing_key", "it is missing");
         }
-        if (isV1) {
-            config.noteNewer();
-        }
         defaults.field(config, isV1 ? "service_key" : "routing_key", "");
         this.http = defaults.http(config);
         this.library = defaults.library();

@@ -47,7 +47,6 @@ final class TelegramChannel implements Channel {
         options.put("disable_web_page_preview", true)
                 .put("disable_notification", config.flag("disable_notifications", false));
         config.number("message_thread_id").ifPresent(id -> options.put("message_thread_id", id));
-        config.noteNewer();
     }
 
     @Override

@@ -44,9 +44,6 @@ record WebhookChannel(
     static WebhookChannel read(Section config, Defaults defaults) {
         boolean isTemplate = isTemplate(config, defaults);
         Secret url = isTemplate ? HttpConfig.secret(config, "url") : Defaults.secretUrl(config, "url");
-        if (isTemplate) {
-            config.noteNewer();
-        }
         if (url.isEmpty()) {
             throw config.invalid("url", "it is missing");
         }

@@ -29,7 +29,6 @@ final class WebhookPayload {
         if (!config.has("payload")) {
             return Optional.empty();
         }
-        config.noteNewer();
         JsonNode payload = config.node().get("payload");
         List<String> texts = new ArrayList<>();
         mapped(

@@ -2,12 +2,10 @@ package io.windlass.metrics.alerting.notify;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
 import java.io.IOException;
@@ -74,7 +72,7 @@ webhook_configs:
     }
 
     @Test
-    void whatAnOlderNodeWouldLeaveOutWaitsForItsUpgrade() {
+    void serviceKeysTelegramAndPayloadsAreReadWithoutWarnings() {
         for (String yaml : List.of(
                 "pagerduty_configs: [{service_key: k}]",
                 "telegram_configs: [{bot_token: k, chat_id: 1}]",
@@ -82,7 +80,6 @@ webhook_configs:
             Section body = Section.of(Json.tree(yaml));
             new Receivers(Map.of()).parse(body);
             assertEquals(List.of(), body.warnings());
-            assertThrows(AlertingException.class, () -> body.refuseNewer(true));
         }
     }
 

@@ -27,13 +27,11 @@ final class EntryAssignments {
                             RecordEndpoint.result(ProviderEntry.Shown.class),
                             request -> Read.good(plan(form.read(request), request))));
 
-    private static final int FORMAT = 4;
-
     private EntryAssignments() {}
 
     private static Plan<Payments> plan(AssignEntry assign, Request request) {
         Verb.Intent<Payments> intent = Home.intent(request.tenant(), assign);
-        if (assign.otherTenant() || !request.writes(FORMAT)) {
+        if (assign.otherTenant()) {
             return partitions -> Plan.submit(intent);
         }
         return partitions -> Plan.readAll(partitions, new IsBookedByOther(assign.id()))

@@ -12,7 +12,6 @@ import io.windlass.features.payment.sellers.ListSellers;
 import io.windlass.features.payment.sellers.SellerStatement;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 
@@ -63,8 +62,6 @@ final class ListEndpoints {
 
     private static Endpoint<Payments> sellers(String path) {
         return RecordEndpoint.get(726, path, Endpoint.Scope.READ, "Lists sellers by id")
-                .serves(
-                        ListSellers.class,
-                        form -> Pages.indexed(RecordEndpoint.result(ListSellers.SellerList.class), form::read));
+                .reads(ListSellers.class, ListSellers.SellerList.class, (list, request) -> list);
     }
 }

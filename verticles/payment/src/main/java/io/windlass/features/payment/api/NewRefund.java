@@ -15,7 +15,6 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
@@ -37,8 +36,6 @@ record NewRefund(
                 min = 1,
                 code = "invalid-id")
         Optional<String> toAccount) {
-    private static final int TO_ACCOUNT_FORMAT = 4;
-
     static Endpoint<Payments> endpoint(String path) {
         return RecordEndpoint.post(707, path, Endpoint.Scope.WRITE, "Refunds an order, or a part of it")
                 .serves(
@@ -57,9 +54,6 @@ record NewRefund(
         String account = toAccount.get();
         if (account.startsWith(Ledger.PREFIX)) {
             return Read.bad(FieldType.INVALID_FIELD, "to_account", "to_account must not be an account of payments");
-        }
-        if (!request.writes(TO_ACCOUNT_FORMAT)) {
-            return Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
         }
         IntFunction<RefundCommand> command = partition -> new RefundCommand.RefundToAccount(refund, account, partition);
         Verb.Intent<Payments> intent =

@@ -43,9 +43,6 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     private static final int LINES_MAX = 3_000_000;
     private static final int MISMATCHES_MAX = 100_000;
 
-    /** The format that has mismatches of the date. */
-    private static final int DATED_FORMAT = 4;
-
     /** The lines or entries of one step, which bound its time on the partition's loop. */
     private static final int STEP = 500;
 
@@ -172,8 +169,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         if (begun.isEmpty()) {
             boolean isStripe = namedPsp.map(STRIPE::equals)
                     .orElse(committed.shownPsp(request.tenant()).isStripe());
-            boolean checksDay =
-                    !request.parameters().getOrDefault("date", "").isEmpty() && request.writes(DATED_FORMAT);
+            boolean checksDay = !request.parameters().getOrDefault("date", "").isEmpty();
             begun = Optional.of(new Comparison(request.tenant(), isStripe, day, checksDay));
         }
         Comparison comparison = begun.get();

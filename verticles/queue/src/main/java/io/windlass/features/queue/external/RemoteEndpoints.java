@@ -120,14 +120,11 @@ public final class RemoteEndpoints {
             case "DELETE {group}" ->
                 runs(
                         Group.Id.class,
-                        (in, id) ->
-                                GroupEndpoints.remove(id, in.request, spread).begin(in.logs.count()));
+                        (in, id) -> GroupEndpoints.remove(id, spread).begin(in.logs.count()));
             case "POST redrive" ->
                 runs(LetterEndpoints.RedriveRequest.class, (in, redrive) -> redrive.run(in.logs.count(), spread));
             case "DELETE dead-letters" ->
-                runs(
-                        LetterEndpoints.DeleteRequest.class,
-                        (in, delete) -> delete.run(in.request, in.logs.count(), spread));
+                runs(LetterEndpoints.DeleteRequest.class, (in, delete) -> delete.run(in.logs.count(), spread));
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");
         };

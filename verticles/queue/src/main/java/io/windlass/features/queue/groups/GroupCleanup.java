@@ -9,7 +9,6 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
@@ -28,12 +27,8 @@ public final class GroupCleanup {
      * later, so a failure changes nothing.
      */
     public static <C extends QueueCommand> Step<Topics, Answer> windUp(
-            Request request, int logs, RowLookup<Topics, Optional<C>> next, Answer answer) {
-        return Plan.each(
-                        IntStream.range(0, request.writes(ReviseQueue.FORMAT) ? logs : 0)
-                                .boxed()
-                                .toList(),
-                        log -> drain(Route.at(log), next, Optional.empty()))
+            int logs, RowLookup<Topics, Optional<C>> next, Answer answer) {
+        return Plan.each(IntStream.range(0, logs).boxed().toList(), log -> drain(Route.at(log), next, Optional.empty()))
                 .transform(any -> Plan.done(answer));
     }
 

@@ -100,7 +100,7 @@ public final class GroupEndpoints {
                             new Leave(group, List.of(member), false))
                     .map(success -> Answer.done(out -> out.text("member", member)))
                     .transform(answer -> GroupCleanup.windUp(
-                            request, logs, new GroupCleanup.FindHeld(group, Delivery.holderOf(member)), answer));
+                            logs, new GroupCleanup.FindHeld(group, Delivery.holderOf(member)), answer));
         }
     }
 
@@ -214,14 +214,14 @@ public final class GroupEndpoints {
                                 816, GROUP, OPERATE, "Deletes a consumer group without members, with its offsets"),
                         Group.Id.class,
                         Result.of(Result.Member.of("group", Shapes.text("shipping"))),
-                        (id, request) -> remove(id, request, spread)));
+                        (id, request) -> remove(id, spread)));
     }
 
     /** Deletes a group with its dead letters. */
-    public static Plan<Topics> remove(Group.Id id, Request request, Spreading spread) {
+    public static Plan<Topics> remove(Group.Id id, Spreading spread) {
         return logs -> GroupPlans.remove(id, spread)
                 .begin(logs)
-                .then(answer -> GroupCleanup.windUp(request, logs, new GroupCleanup.FindObsolete(), answer));
+                .then(answer -> GroupCleanup.windUp(logs, new GroupCleanup.FindObsolete(), answer));
     }
 
     private static RecordEndpoint post(int number, String action, String summary) {

@@ -32,13 +32,12 @@ public final class Handout {
     private final List<Polled.Given> offered = new ArrayList<>();
     private final List<Portion> portions = new ArrayList<>();
     private final List<List<OpenKeys.Keyed>> keys = new ArrayList<>();
-    private final boolean isLeased;
     private int keptBytes;
     private int offeredBytes;
     private int incarnation;
 
-    Handout(PollRequest request, boolean isLeased) {
-        this(new Left(request, /* isBound= */ true, request.limit(), 0, isLeased));
+    Handout(PollRequest request) {
+        this(new Left(request, /* isBound= */ true, request.limit(), 0, /* isLeased= */ true));
     }
 
     /** Goes on with the room that another handout has left. */
@@ -46,11 +45,10 @@ public final class Handout {
         this.request = left.request;
 
         this.countMax = left.count;
-        this.isLeased = left.isLeased;
         this.keptBytes = left.keptBytes;
     }
 
-    /** The room of a handout without an open offer. Only nodes of 0.3.0 read {@code isBound}. */
+    /** The room of a handout without an open offer. Both flags are always true; 0.4.0 expects them. */
     record Left(
             PollRequest request,
             boolean isBound,
@@ -71,7 +69,7 @@ public final class Handout {
     }
 
     Left left() {
-        return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes, isLeased);
+        return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes, /* isLeased= */ true);
     }
 
     Offer offered() {
@@ -79,10 +77,6 @@ public final class Handout {
     }
 
     void receive(Offer offer) {
-        if (isLeased && offer.keys.isEmpty()) {
-            // Its node has yet to learn of format 4.
-            return;
-        }
         offered.addAll(offer.messages);
         portions.addAll(offer.portions);
         keys.addAll(offer.keys);
@@ -103,7 +97,7 @@ public final class Handout {
     }
 
     /**
-     * Offers the messages of a reach. In format 3, which has no {@link Lease}, they end at a gap.
+     * Offers the messages of a reach.
      *
      * @param reading visits the messages from the start of the reach, and returns the offset to continue at
      * @return whether the whole reach is offered, and there is room for the next
@@ -112,7 +106,7 @@ public final class Handout {
         List<OpenKeys.Keyed> found = new ArrayList<>();
         long[] end = {reach.to()};
         long reached = reading.applyAsLong((offset, content) -> {
-            if (offset >= reach.to() || (!isLeased && offset > reach.from() + found.size())) {
+            if (offset >= reach.to()) {
                 end[0] = Math.min(end[0], offset);
                 return false;
             }
@@ -120,7 +114,7 @@ public final class Handout {
             add(reach, offset, content);
             return room() > 0 && offset + 1 < reach.to();
         });
-        long to = isLeased || offered.isEmpty() ? Math.min(end[0], reached) : reach.from() + found.size();
+        long to = Math.min(end[0], reached);
         cover(reach, to, found);
         return to == reach.to() && room() > 0;
     }
@@ -149,17 +143,14 @@ public final class Handout {
         Take take = new Take(request.group(), member, List.copyOf(portions), isGap() ? 0 : request.visibleNanos());
         return portions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        isLeased ? new Lease(take, List.copyOf(keys), by.sharing(), by.holder(), by.nowNanos()) : take);
+                : Optional.of(new Lease(take, List.copyOf(keys), by.sharing(), by.holder(), by.nowNanos()));
     }
 
     /** Keeps the offered messages if their command was accepted, or drops them. */
     void settle(Answer answer) {
         if (answer instanceof Answer.Accepted) {
-            if (isLeased) {
-                long number = AnswerNumbers.of(answer, Lease.RECEIPT);
-                offered.replaceAll(one -> one.numbered(number));
-            }
+            long number = AnswerNumbers.of(answer, Lease.RECEIPT);
+            offered.replaceAll(one -> one.numbered(number));
             kept.addAll(offered);
             keptBytes += offeredBytes;
         }

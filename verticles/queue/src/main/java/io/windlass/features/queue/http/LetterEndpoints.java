@@ -3,7 +3,6 @@ package io.windlass.features.queue.http;
 import io.windlass.features.queue.groups.DeleteLetters;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
-import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Deliveries;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Progress;
@@ -13,12 +12,9 @@ import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
@@ -70,10 +66,8 @@ public final class LetterEndpoints {
             @Property(value = "Only those with this offset.", example = "1")
             Optional<Long> offset)
             implements Lookup<Topics, Letters> {
-        public Step<Topics, Answer> run(Request request, int logs, Spreading spread) {
-            return request.writes(ReviseQueue.FORMAT)
-                    ? new LetterSweep(topic, spread, this, DeleteLetters::new, "deleted").run(0, logs, 0)
-                    : Plan.refuse(FormatFeature.TOO_NEW);
+        public Step<Topics, Answer> run(int logs, Spreading spread) {
+            return new LetterSweep(topic, spread, this, DeleteLetters::new, "deleted").run(0, logs, 0);
         }
 
         @Override
@@ -96,7 +90,7 @@ public final class LetterEndpoints {
                         RecordEndpoint.delete(835, PATH, Endpoint.Scope.OPERATE, "Deletes up to 1,000 dead letters"),
                         DeleteRequest.class,
                         Result.of(Result.Member.of("deleted", Shapes.whole(0, 1))),
-                        (read, request) -> logs -> read.run(request, logs, spread)));
+                        (read, request) -> logs -> read.run(logs, spread)));
     }
 
     private static Endpoint<Topics> list(Unpacker unpacker, Spreading spread) {

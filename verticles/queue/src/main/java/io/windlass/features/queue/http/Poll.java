@@ -4,7 +4,6 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Beat;
 import io.windlass.features.queue.groups.Join;
 import io.windlass.features.queue.groups.NoteKeys;
-import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
@@ -93,7 +92,7 @@ public final class Poll {
         this.source = source;
         this.logs = logs;
         this.coordinator = logs.of(request.group().group());
-        this.handout = new Handout(request, client.writes(ReviseQueue.FORMAT));
+        this.handout = new Handout(request);
         this.nowNanos = client.timeNanos();
         this.endNanos = nowNanos + request.waitNanos();
     }

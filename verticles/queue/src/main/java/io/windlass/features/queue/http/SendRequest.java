@@ -2,7 +2,6 @@ package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.BatchWriter;
-import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
@@ -75,8 +74,7 @@ public record SendRequest(
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
             // A plan of its own, so that the reply has only the positions of its logs.
-            Plan<Topics> plan =
-                    new SpreadSend(this, contents, found, spread, nowNanos, request.writes(ReviseQueue.FORMAT));
+            Plan<Topics> plan = new SpreadSend(this, contents, found, spread, nowNanos);
             return Plan.submit(new Verb.Intent<>(
                     topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan)));
         }

@@ -30,12 +30,7 @@ import java.util.stream.IntStream;
  * without a key goes where its id leads, so a retry meets the first attempt.
  */
 record SpreadSend(
-        SendRequest request,
-        List<KeyedValue> contents,
-        FindTopic.Found found,
-        Spreading spread,
-        long nowNanos,
-        boolean isRevised)
+        SendRequest request, List<KeyedValue> contents, FindTopic.Found found, Spreading spread, long nowNanos)
         implements Plan<Topics> {
     private static final Unavailable BEHIND = new Unavailable(
             Unavailable.Reason.REPLICA_BEHIND,
@@ -73,9 +68,6 @@ record SpreadSend(
             List<Document> all = Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
             return Answer.done(out -> out.list("results", all));
         });
-        if (!isRevised) {
-            return atomic.begin();
-        }
         known.forEach(ids -> byId.keySet().removeAll(ids.keySet()));
         return awaitEarlier(logs, List.copyOf(byLog.keySet()))
                 .then(() -> claim(byId))

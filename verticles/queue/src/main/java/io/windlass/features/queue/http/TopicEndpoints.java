@@ -49,7 +49,7 @@ public final class TopicEndpoints {
                 change(spread),
                 get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, ConfiguredTopic.class),
                 get(803, ALL_PATH, READ, "Lists the topics")
-                        .reads(ListTopics.class, ListTopics.Page.class, ListTopics::plan),
+                        .reads(ListTopics.class, ListTopics.Page.class, (asked, request) -> asked.plan()),
                 remove(),
                 get(815, TOPIC + "/partitions", READ, "Lists the start and end offsets of a topic's partitions")
                         .reads(

@@ -4,7 +4,6 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -35,8 +34,8 @@ public record ListTopics(
 
             @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
-    public Plan<Topics> plan(Request request) {
-        return logs -> Plan.readAll(logs, request.writes(Pages.FORMAT) ? this : new AllTopics(tenant))
+    public Plan<Topics> plan() {
+        return logs -> Plan.readAll(logs, this)
                 .map(parts -> page(parts.stream().flatMap(List::stream).toList()));
     }
 

@@ -8,7 +8,6 @@ import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.Holds;
-import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
@@ -25,9 +24,6 @@ import java.util.Optional;
 /** Refuses a capture that a group of format 3 has made as a leg. No row records such a leg, so the log is read. */
 record CaptureGuard(Hold.Id hold, Id128 id) implements RowLookup<Wallets, Boolean> {
     static Verb.Intent<Wallets> guarded(Request request, Verb.Intent<Wallets> intent) {
-        if (!request.writes(ArchivalCommand.FORMAT)) {
-            return intent;
-        }
         var capture = (HoldCommand.CaptureHold) intent.command();
         Plan<Wallets> plan = partitions -> Plan.read(
                         intent.route().deciding(),

@@ -62,7 +62,7 @@ final class EventEndpoints {
                                 "/v1/audit/transfer-volume",
                                 Endpoint.Scope.READ,
                                 "Adds up the transfers since a time, by hour and currency")
-                        .reads(VolumeRequest.class, VolumeRequest.Volume.class, VolumeRequest::plan),
+                        .reads(VolumeRequest.class, VolumeRequest.Volume.class, (asked, request) -> asked.plan()),
                 events(),
                 RecordEndpoint.get(
                                 146,

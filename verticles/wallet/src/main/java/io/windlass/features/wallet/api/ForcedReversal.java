@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
@@ -10,7 +9,6 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import java.util.List;
 
 /** The rights to a forced reversal, which creates debt as an overdraft limit does. */
@@ -35,6 +33,6 @@ final class ForcedReversal {
         if (!request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, "")) {
             return Read.bad(Malformed.FORBIDDEN, "", "force needs wallet:write as well as wallet:operate");
         }
-        return Read.good(request.writes(Remark.FORMAT) ? reversal : partitions -> Plan.refuse(FormatFeature.TOO_NEW));
+        return Read.good(reversal);
     }
 }

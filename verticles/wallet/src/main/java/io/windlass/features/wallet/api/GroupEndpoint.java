@@ -52,9 +52,7 @@ final class GroupEndpoint {
                     Split.CURRENCY),
             Optional.of(WalletFields.GROUP_ID),
             new Verb.Submit<>(
-                    WalletResults.GROUP,
-                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                    request -> WalletEndpoints.referenced(request, GroupEndpoint::read)));
+                    WalletResults.GROUP, List.of(Answer.Success.DONE, Answer.Success.PENDING), GroupEndpoint::read));
 
     private GroupEndpoint() {}
 
@@ -69,9 +67,7 @@ final class GroupEndpoint {
                     LEGS.name(),
                     "the descriptions and metadata of all legs hold at most 8 KiB");
         }
-        return (bytes > 0 || request.find(Split.TOTAL).isPresent()) && !request.writes(Remark.FORMAT)
-                ? WalletEndpoints.tooNew(request)
-                : Split.of(request, request.get(LEGS)).then(legs -> intent(request, legs));
+        return Split.of(request, request.get(LEGS)).then(legs -> intent(request, legs));
     }
 
     private static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all) {

@@ -14,7 +14,6 @@ import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Note;
-import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -89,7 +88,7 @@ final class HoldEndpoints {
                     new Verb.Submit<>(
                             WalletResults.CAPTURE,
                             List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                            request -> WalletEndpoints.referenced(request, HoldEndpoints::capture))),
+                            HoldEndpoints::capture)),
             post(
                     134,
                     ONE + "/void",
@@ -113,9 +112,6 @@ final class HoldEndpoints {
         return TransferEndpoints.transfer(request, WalletFields.NEW_HOLD, from, to)
                 .then(order -> {
                     Note note = Note.of(request);
-                    if (note.hasText() && !request.writes(Remark.FORMAT)) {
-                        return WalletEndpoints.tooNew(request);
-                    }
                     PlaceHold hold = new PlaceHold(note.hasText() ? order.with(note) : order, seconds);
                     return Read.good(new Verb.Intent<>(
                             route(request, from, to), hold, partition -> new HoldAcross(hold, partition, true)));

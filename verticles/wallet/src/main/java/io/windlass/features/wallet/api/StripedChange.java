@@ -4,11 +4,9 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountState;
-import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
@@ -18,7 +16,6 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -52,11 +49,6 @@ final class StripedChange implements Plan<Wallets> {
     static Plan<Wallets> of(AccountEdit asked, Request request) {
         long ifVersion = asked.ifVersion().orElse(AccountCommand.ANY_VERSION);
         StripedChange change = new StripedChange(asked, request, ifVersion);
-        if (change.command instanceof AccountCommand.FreezeAccount freeze
-                && freeze.direction() == Direction.ALL
-                && !request.writes(Remark.FORMAT)) {
-            return count -> Plan.refuse(FormatFeature.TOO_NEW);
-        }
         Optional<String> tags = request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
         if (tags.isEmpty()) {
             return count -> Plan.submit(change.intent());
@@ -95,7 +87,7 @@ final class StripedChange implements Plan<Wallets> {
         boolean hasCondition = closes() || target.ifVersion() != AccountCommand.ANY_VERSION;
         Step<Wallets, Answer> checked =
                 hasCondition ? StripedAccount.read(name, partitions).map(this::check) : Plan.done(Plan.OK);
-        if (target.ifVersion() == AccountCommand.ANY_VERSION || !request.writes(Remark.FORMAT)) {
+        if (target.ifVersion() == AccountCommand.ANY_VERSION) {
             return checked.then(() -> change(partitions));
         }
         LockedStripes locked =

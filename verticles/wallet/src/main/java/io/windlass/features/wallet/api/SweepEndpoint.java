@@ -4,7 +4,6 @@ import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
-import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -55,9 +54,6 @@ final class SweepEndpoint {
         Optional<Currency> currency = Catalog.currency(request);
         if (currency.isEmpty()) {
             return Catalog.unknownCurrency(request);
-        }
-        if (!request.writes(Remark.FORMAT)) {
-            return WalletEndpoints.tooNew(request);
         }
         Transfer sweep = Transfer.of(
                         CommandId.of(request.get(ID)),

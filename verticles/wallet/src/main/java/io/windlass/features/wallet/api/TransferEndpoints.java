@@ -69,7 +69,10 @@ final class TransferEndpoints {
                             "/v1/transfers",
                             Endpoint.Scope.READ,
                             "Finds transfers, captures and legs by account, id, reference or time")
-                    .reads(TransferList.TransfersRequest.class, HistoryResults.TRANSFERS, TransferList::read),
+                    .reads(
+                            TransferList.TransfersRequest.class,
+                            HistoryResults.TRANSFERS,
+                            (asked, request) -> TransferList.read(asked)),
             RecordEndpoint.get(
                             114,
                             "/v1/transfers/{transaction_id}",
@@ -196,10 +199,8 @@ final class TransferEndpoints {
         String to = request.get(WalletFields.TO);
         Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
         Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
-        return WalletEndpoints.referenced(
-                request,
-                valid -> transfer(valid, WalletFields.TRANSACTION_ID, from, to)
-                        .then(plain -> Read.good(intent(request, plain.with(note.referenced(request))))));
+        return transfer(request, WalletFields.TRANSACTION_ID, from, to)
+                .then(plain -> Read.good(intent(request, plain.with(note.referenced(request)))));
     }
 
     private static boolean mayMove(Request request) {

@@ -38,8 +38,7 @@ public record StatementRequest(
     public Read<Verb.Asking<Wallets>> read(Request request) {
         return place().then(place -> Read.good(
                 Catalog.isStriped(request, accountId)
-                        ? new StripedStatement(
-                                AccountId.of(tenant, accountId), place, limit, request.writes(Pages.FORMAT))
+                        ? new StripedStatement(AccountId.of(tenant, accountId), place, limit)
                         : Stripes.unlessStriped(tenant, accountId, new Statement(tenant, accountId, place, limit))));
     }
 

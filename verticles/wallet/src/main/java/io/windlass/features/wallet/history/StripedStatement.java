@@ -32,7 +32,6 @@ final class StripedStatement implements Plan<Wallets> {
     private final AccountId account;
     private final StatementCursor place;
     private final int limit;
-    private final boolean hasVersions;
     private List<Long> versions = List.of();
     private final List<Row> rows = new ArrayList<>();
     private Optional<Currency> currency = Optional.empty();
@@ -42,11 +41,10 @@ final class StripedStatement implements Plan<Wallets> {
     private long openedNanos = Long.MAX_VALUE;
     private long newestNanos;
 
-    StripedStatement(AccountId account, StatementCursor place, int limit, boolean hasVersions) {
+    StripedStatement(AccountId account, StatementCursor place, int limit) {
         this.account = account;
         this.place = place;
         this.limit = limit;
-        this.hasVersions = hasVersions;
     }
 
     @Override
@@ -74,11 +72,9 @@ final class StripedStatement implements Plan<Wallets> {
 
     private Answer answer(List<StripeEvents.Part> parts) {
         parts.forEach(this::add);
-        if (hasVersions) {
-            versions = place.versions().isEmpty()
-                    ? parts.stream().map(StripeEvents.Part::version).toList()
-                    : place.versions();
-        }
+        versions = place.versions().isEmpty()
+                ? parts.stream().map(StripeEvents.Part::version).toList()
+                : place.versions();
         if (openedNanos >= place.toNanos()) {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
         }

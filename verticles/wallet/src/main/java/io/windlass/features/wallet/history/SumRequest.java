@@ -1,12 +1,10 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
 
@@ -14,8 +12,6 @@ import java.util.Optional;
 public record SumRequest(
         @Tenant int tenant, @Described.Prefix Optional<String> prefix, PastCut.CutParameters at) {
     public Read<Plan<Wallets>> read(Request request) {
-        return request.writes(ArchivalCommand.FORMAT)
-                ? at.read(request).then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past)))
-                : Read.good(partitions -> Plan.refuse(FormatFeature.TOO_NEW));
+        return at.read(request).then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past)));
     }
 }

@@ -1,17 +1,14 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Pages;
@@ -55,11 +52,11 @@ public final class TransferList {
 
     private TransferList() {}
 
-    public static Read<Plan<Wallets>> read(TransfersRequest asked, Request request) {
-        return asked.period.checked().then(period -> Read.good(plan(asked, request)));
+    public static Read<Plan<Wallets>> read(TransfersRequest asked) {
+        return asked.period.checked().then(period -> Read.good(plan(asked)));
     }
 
-    private static Plan<Wallets> plan(TransfersRequest asked, Request request) {
+    private static Plan<Wallets> plan(TransfersRequest asked) {
         Optional<String> account = asked.accountId;
         Optional<Id128> id = asked.transactionId.map(text -> CommandId.of(text).value());
         Optional<String> reference = asked.reference;
@@ -70,10 +67,8 @@ public final class TransferList {
         int tenant = asked.tenant;
         int limit = asked.limit;
         EventCursor first = new EventCursor(EventCut.BEGINNING, Optional.empty()).unless(asked.cursor);
-        if (!isKeyed || !request.writes(ArchivalCommand.FORMAT)) {
-            return reference.isPresent()
-                    ? partitions -> Plan.refuse(FormatFeature.TOO_NEW)
-                    : new EventPage(tenant, first, limit, form);
+        if (!isKeyed) {
+            return new EventPage(tenant, first, limit, form);
         }
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
                         partitions, new PaymentLookup(tenant, reference, form.search, place, limit))

@@ -1,11 +1,8 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -20,10 +17,8 @@ public record VolumeRequest(
         @Property(type = EventCut.Text.class, example = "1:1")
         Optional<String> after) {
 
-    public Plan<Wallets> plan(Request request) {
-        return request.writes(ArchivalCommand.FORMAT)
-                ? new TransferVolume(tenant, fromNanos, after.map(EventCut::of).orElse(EventCut.BEGINNING))
-                : partitions -> Plan.refuse(FormatFeature.TOO_NEW);
+    public Plan<Wallets> plan() {
+        return new TransferVolume(tenant, fromNanos, after.map(EventCut::of).orElse(EventCut.BEGINNING));
     }
 
     /** The answer. */

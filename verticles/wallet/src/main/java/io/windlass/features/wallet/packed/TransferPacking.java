@@ -7,13 +7,11 @@ import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.legacy.AwaitFormat;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.endpoint.Packing;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.packed.ItemTexts;
 import io.windlass.kernel.packed.PackedItems;
@@ -135,12 +133,7 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public void add(Verb.Intent<Wallets> intent) {
-        if (intent.command() instanceof AwaitFormat) {
-            outcomes.answered(transfers.count(), FormatFeature.TOO_NEW, false);
-            transfers.skip();
-        } else {
-            transfers.add(intent);
-        }
+        transfers.add(intent);
     }
 
     @Override

@@ -11,9 +11,7 @@ import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Members;
-import io.windlass.kernel.format.FormatFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -177,15 +175,6 @@ class PaymentRecordTest {
                 }
             }
         }
-    }
-
-    @Test
-    void aReferenceWaitsForTheEndOfAnUpgrade() {
-        wallet.readInFormat(3);
-        String later = JsonText.of(FormatFeature.TOO_NEW);
-        assertEquals(later, wallet.transfer("t", BUYER, SHOP, "1.00", "reference", "o"));
-        assertEquals(later, wallet.onHold("capture", "h", BUYER, "c", "reference", "o"));
-        assertEquals(later, wallet.call("GET /v1/transfers", Map.of("reference", "o")));
     }
 
     private void beginIndex() {
