@@ -338,6 +338,36 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Tests record the events and answers that they meet in this directory, and one check reads it last. -->
+    <profile>
+      <id>coverage</id>
+      <activation>
+        <property>
+          <name>windlass.coverage</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <test>CoverageCheck</test>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The build of benchmarks and simulators leaves the jar and lib alone: a node may run from them. -->
     <profile>
       <id>tools</id>
