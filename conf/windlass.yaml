@@ -58,6 +58,11 @@ access:
   legacy: auto      # auto: in a data directory of an earlier release, every tenant can run the cluster and
                     # scrape files and private addresses; off: only tenant 0 can
 
+hotel:
+  pay:
+    unowned: auto   # on: any user's token can pay a draft that has no user; off: only a key can;
+                    # auto: on for data that comes straight from 0.3.0
+
 outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
   networks: []      # private and link-local ranges that all tenants may reach, such as 10.1.0.0/16
   proxy: ""         # an HTTP proxy, such as http://user:password@proxy:3128

@@ -36,6 +36,7 @@ import io.windlass.server.systems.LiveLocations;
 import io.windlass.server.systems.NodeAccess;
 import io.windlass.server.systems.NodeMetrics;
 import io.windlass.server.systems.OutboundWiring;
+import io.windlass.server.systems.UnownedDrafts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ final class Node {
     private final NodeAccess access;
     private final NodeStorage storage;
     private final GroupCounts counts;
+    private final UnownedDrafts drafts;
     private final NodeScrub scrub;
 
     /** The start up to the open ports. It creates workers, which a closed Vert.x refuses, so a stop waits for it. */
@@ -93,6 +95,7 @@ final class Node {
                 .network(config.groups().counts())
                 .map(settings -> new PeerNetwork(vertx, settings, registry));
         this.live = new LiveLocations(config, vertx, engines, this::link, others(), disk.root(), this::trailBytes);
+        this.drafts = new UnownedDrafts(config, vertx, counts);
         this.features = features(maker);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
         Pinning pinning = config.loops().isPinned() ? Pinning.on() : Pinning.off();
@@ -152,7 +155,7 @@ final class Node {
 
     private List<Feature<?>> features(Features.Maker maker) {
         var payments = config.payments().settings(() -> address);
-        return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments)).stream()
+        return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments, drafts::arePayable)).stream()
                 .<Feature<?>>map(
                         one -> one instanceof RestoreAwareFeature<?> aware ? aware.in(() -> data.incarnation()) : one)
                 .toList();
@@ -209,6 +212,7 @@ final class Node {
         NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
                 .compose(done -> access.start())
+                .compose(done -> drafts.begin(disk))
                 .compose(done -> data.begin(config.segmentBytes()))
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
@@ -222,6 +226,7 @@ final class Node {
                 .compose(done -> data.complete(partitions.placement()::isReplicated))
                 .compose(done -> upgrade.atStart(config, partitions, data, vertx))
                 .compose(done -> alignShared())
+                .compose(done -> drafts.agree(peers))
                 .onSuccess(done -> service.open())
                 .compose(done -> partitions.deployOthers())
                 .onSuccess(done -> metrics.start(port))

@@ -53,8 +53,9 @@ class DescribedFeatureTest {
         node = new Node(
                 NodeConfig.of(settings, new GroupCounts(disk)),
                 disk,
-                (sets, friends, payments) -> Stream.<Feature<?>>concat(
-                                Features.with(sets, friends, payments).stream(), Stream.of(new RoomsFeature()))
+                (sets, friends, payments, paysUnowned) -> Stream.<Feature<?>>concat(
+                                Features.with(sets, friends, payments, paysUnowned).stream(),
+                                Stream.of(new RoomsFeature()))
                         .toList(),
                 cause -> {});
         http = new Client(URI.create("http://127.0.0.1:" + node.start().await()));

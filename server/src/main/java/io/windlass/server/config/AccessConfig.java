@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * @param jwt the identity provider, if there is one
  * @param isLegacy whether every tenant keeps the rights that the first two releases gave it
  * @param egress the way to other programs
+ * @param paysUnowned whether a user's token may pay a hotel draft that has no user; empty if the data decides
  */
-public record AccessConfig(Optional<JwtSettings> jwt, boolean isLegacy, EgressSettings egress) {
+public record AccessConfig(
+        Optional<JwtSettings> jwt, boolean isLegacy, EgressSettings egress, Optional<Boolean> paysUnowned) {
     static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal) throws IOException {
         boolean isLegacy = switch (settings.text(Setting.ACCESS_LEGACY)) {
             case "auto" -> counts.hasNoOwner();
@@ -28,7 +30,15 @@ public record AccessConfig(Optional<JwtSettings> jwt, boolean isLegacy, EgressSe
         };
         EgressSettings egress = OutboundConfig.of(settings, isLocal, counts.isBeforeFormat4());
         return new AccessConfig(
-                jwt(settings), isLegacy, counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress);
+                jwt(settings),
+                isLegacy,
+                counts.isDrill() ? EgressSettings.of(AddressPolicy.DRILL) : egress,
+                paysUnowned(settings));
+    }
+
+    private static Optional<Boolean> paysUnowned(Settings settings) {
+        String word = settings.matching(Setting.HOTEL_PAY_UNOWNED, "auto|on|off|true|false", "auto, on or off");
+        return word.equals("auto") ? Optional.empty() : Optional.of(word.matches("on|true"));
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {

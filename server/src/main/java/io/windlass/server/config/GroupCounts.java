@@ -26,6 +26,9 @@ public final class GroupCounts {
     /** The name of the file in a data directory. */
     public static final String FILE = "groups";
 
+    /** The size that the file stays below. */
+    public static final int BYTES_MAX = 1_024;
+
     /** A copy with a CRC32C, written second. Earlier versions append to the file alone. */
     public static final String COPY = "groups.copy";
 
@@ -126,8 +129,22 @@ public final class GroupCounts {
 
     /** Whether a version began this data directory that took any certificate of the authority, and read any file. */
     boolean isBeforeFormat4() throws IOException {
-        String text = text(disk);
+        return isBeforeFormat4(text(disk));
+    }
+
+    static boolean isBeforeFormat4(String text) {
         return !text.isEmpty() && !text.contains(NAMES);
+    }
+
+    /** Permanently stores how the data came to this version. */
+    public synchronized void record(UpgradePath path) throws IOException {
+        disk.replace(FILE, (textOrHead() + path.line()).getBytes(StandardCharsets.UTF_8));
+        repair();
+    }
+
+    private String textOrHead() throws IOException {
+        String text = text(disk);
+        return text.isEmpty() ? RETENTION + OWNER + NAMES : text;
     }
 
     /** Whether {@code windlass restore --drill} has filled this data directory. */
@@ -143,9 +160,7 @@ public final class GroupCounts {
     /** Permanently stores a new group's partition count, and returns the group's name. */
     public synchronized String found(PartitionGroup group) throws IOException {
         if (!isFounded(group)) {
-            String before = text(disk);
-            String after = (before.isEmpty() ? RETENTION + OWNER + NAMES : before) + group.name() + "="
-                    + group.in(0).partitions() + "\n";
+            String after = textOrHead() + group.name() + "=" + group.in(0).partitions() + "\n";
             disk.replace(FILE, after.getBytes(StandardCharsets.UTF_8));
         }
         try {

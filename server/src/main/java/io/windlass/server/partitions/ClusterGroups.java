@@ -17,8 +17,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Knows which groups exist in the cluster. A node may not have heard of one yet, so it asks a majority. Any thread. */
 public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<PeerNetwork> peers)
         implements GroupFounder {
-    private static final int FILE_BYTES_MAX = 1_024;
-
     @Override
     public void found(String group) {
         partitions.foundMissing(group);
@@ -41,7 +39,8 @@ public record ClusterGroups(NodePartitions partitions, Groups groups, Optional<P
         AtomicInteger denialsLeft = new AtomicInteger((others.size() + 1) / 2);
         Promise<Boolean> exists = Promise.promise();
         List<Future<byte[]>> answers = others.stream()
-                .map(node -> RemoteDisk.peek(peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, FILE_BYTES_MAX)
+                .map(node -> RemoteDisk.peek(
+                                peers.get().calls(PeerLink.FILES), node, GroupCounts.FILE, GroupCounts.BYTES_MAX)
                         .onSuccess(file -> {
                             boolean isListed = new String(file, StandardCharsets.UTF_8).contains(group + "=");
                             if (isListed || denialsLeft.decrementAndGet() == 0) {

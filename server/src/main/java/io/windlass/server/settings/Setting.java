@@ -89,6 +89,7 @@ public enum Setting {
     JWT_CLAIM("sub"),
     JWT_TENANT("0"),
     ACCESS_LEGACY("auto"),
+    HOTEL_PAY_UNOWNED("auto"),
     OUTBOUND_NETWORKS(""),
     OUTBOUND_PROXY(""),
     OUTBOUND_DIRECT("localhost,127.0.0.1,::1"),

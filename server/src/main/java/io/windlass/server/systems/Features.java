@@ -16,12 +16,14 @@ import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.ports.Entropy;
+import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.server.config.Systems;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,17 +34,19 @@ public final class Features {
     /** Makes the systems of one node. */
     public interface Maker {
         /** Creates the features; {@code sets} is the external store for ranks. */
-        List<Feature<?>> with(SortedSets sets, FriendsFeature friends, PaymentSettings payments);
+        List<Feature<?>> with(
+                SortedSets sets, FriendsFeature friends, PaymentSettings payments, BooleanSupplier paysUnowned);
     }
 
     /** All features in documentation order, with default settings unfit for generating secrets. */
     public static List<Feature<?>> all() {
-        return with(SortedSets.NONE, new FriendsFeature(), PaymentSettings.none());
+        return with(SortedSets.NONE, new FriendsFeature(), PaymentSettings.none(), () -> false);
     }
 
     /** All features, wired to the given dependencies. */
-    public static List<Feature<?>> with(SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
-        PublishingFeature<?> hotel = new HotelFeature(payments);
+    public static List<Feature<?>> with(
+            SortedSets sets, FriendsFeature friends, PaymentSettings payments, BooleanSupplier paysUnowned) {
+        PublishingFeature<?> hotel = new HotelFeature(payments, RecordArchive.KEPT, paysUnowned);
         PublishingFeature<?> payment = new PaymentFeature(payments);
         PublishingFeature<?> alerts = new AlertsFeature();
         PublishingFeature<?> leaderboard = new LeaderboardFeature(sets);

@@ -43,6 +43,7 @@ import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Hotels and their reservations. */
@@ -72,6 +73,7 @@ public final class HotelFeature
 
     private final PaymentSettings payments;
     private final int kept;
+    private final BooleanSupplier paysUnowned;
 
     /** Creates the feature for tools and tests that take no card payments. */
     public HotelFeature() {
@@ -85,8 +87,14 @@ public final class HotelFeature
 
     /** Creates the feature; about {@code kept} ended stays remain in memory. */
     public HotelFeature(PaymentSettings payments, int kept) {
+        this(payments, kept, () -> false);
+    }
+
+    /** Creates the feature; while {@code paysUnowned}, any user's token may pay a draft that has no user. */
+    public HotelFeature(PaymentSettings payments, int kept, BooleanSupplier paysUnowned) {
         this.payments = payments;
         this.kept = kept;
+        this.paysUnowned = paysUnowned;
     }
 
     @Override
@@ -152,7 +160,7 @@ public final class HotelFeature
                         List.of(HotelEndpoints.putHotel()),
                         HotelEndpoints.ALL,
                         CatalogueEndpoints.ALL,
-                        ReservationEndpoints.all(payments),
+                        ReservationEndpoints.all(payments, paysUnowned),
                         StayEndpoints.all(payments))
                 .flatMap(List::stream)
                 .toList();

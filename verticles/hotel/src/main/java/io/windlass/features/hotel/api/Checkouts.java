@@ -12,6 +12,7 @@ import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -22,6 +23,7 @@ import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /** The endpoint that pays drafts, from an account or at the payment provider. */
@@ -42,18 +44,34 @@ final class Checkouts {
                     pattern = PaymentSettings.RETURN_PATTERN)
             Optional<String> returnUrl) {}
 
-    static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
+    static Endpoint<Hotels> endpoint(String path, PaymentSettings payments, BooleanSupplier paysUnowned) {
         return RecordEndpoint.post(
                         622, path, WRITE, "Pays a draft from an account of the wallet, or at the payment provider")
                 .serves(
                         Paying.class,
-                        form -> new Verb.Submit<>(
+                        form -> new Verb.Run<>(
                                 RecordEndpoint.result(HotelDocuments.Payment.class),
                                 List.of(Success.CREATED, Success.DONE, Success.PENDING),
-                                request -> pay(form.read(request), request, payments)));
+                                request -> plan(form.read(request), request, payments, paysUnowned.getAsBoolean())));
     }
 
-    private static Read<Verb.Intent<Hotels>> pay(Paying paying, Request request, PaymentSettings payments) {
+    /** A token pays a draft without a user as a key would, so the draft does not become its own. */
+    private static Read<Plan<Hotels>> plan(
+            Paying paying, Request request, PaymentSettings payments, boolean paysUnowned) {
+        String user = request.principal().user().orElse("");
+        return pay(paying, user, request, payments).then(asUser -> {
+            if (user.isEmpty() || !paysUnowned) {
+                return Read.good(partitions -> Plan.submit(asUser));
+            }
+            Route route = Route.of(request.tenant(), paying.id.reservationId());
+            return pay(paying, "", request, payments)
+                    .then(asKey -> Read.good(partitions -> Plan.read(route, new IsUnowned(paying.id))
+                            .then(isUnowned -> Plan.submit(isUnowned ? asKey : asUser))));
+        });
+    }
+
+    private static Read<Verb.Intent<Hotels>> pay(
+            Paying paying, String user, Request request, PaymentSettings payments) {
         if (paying.accountId.isPresent() == paying.returnUrl.isPresent()) {
             return Read.bad(FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
         }
@@ -65,7 +83,6 @@ final class Checkouts {
         Reservation.Id id = paying.id;
         String account = paying.accountId.orElse("");
         String url = paying.returnUrl.orElse("");
-        String user = request.principal().user().orElse("");
         PaymentSettings.Ticket ticket = account.isEmpty() ? payments.ticket(request.tenant()) : PayBill.NO_TICKET;
         return intent(
                 id,
