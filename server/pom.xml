@@ -332,6 +332,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.vertx</groupId>
           <artifactId>vertx-web-client</artifactId>
           <scope>test</scope>

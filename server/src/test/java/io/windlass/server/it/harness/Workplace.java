@@ -25,7 +25,7 @@ public final class Workplace implements AutoCloseable {
     private static final String KAFKA = "9092";
 
     /** Ports of a mail server, an exporter, Prometheus and Alertmanager. */
-    private static final List<String> MONITORING = List.of("2525", "9110", "9190", "9193");
+    private static final List<String> MONITORING = List.of("2525", "9110", "9190", "9191", "9193");
 
     private static final String RUN = "windlass serve";
     private static final List<String> FOLDERS = List.of("conf", "scripts", "server");
@@ -42,6 +42,8 @@ public final class Workplace implements AutoCloseable {
     private final List<Process> background = new ArrayList<>();
     private Optional<RunningServer> node = Optional.empty();
     private boolean hasCluster;
+    private String target;
+    private String lastStart = RUN;
 
     /** Creates an empty workplace. */
     public Workplace(Path directory) throws IOException {
@@ -58,13 +60,27 @@ public final class Workplace implements AutoCloseable {
         for (int i = 0; i < NODES; i++) {
             ports.put(Integer.toString(FIRST_NODE + i), Integer.toString(cluster.base() + i));
         }
-        Path lib = Project.root().resolve("server/" + Program.target() + "/lib");
-        Files.createSymbolicLink(project.resolve("lib"), lib);
         this.bin = Files.createDirectory(directory.resolve("bin"));
-        Files.createSymbolicLink(bin.resolve("windlass"), Project.root().resolve("scripts/windlass"));
-        for (String folder : FOLDERS) {
-            Files.createSymbolicLink(project.resolve(folder), Project.root().resolve(folder));
+        link(Project.root(), Program.target());
+    }
+
+    /** Lets a release run the commands, from the first one until {@link #upgrade}. */
+    public void useRelease(Path checkout) throws IOException {
+        unlink();
+        link(checkout, "target-run");
+    }
+
+    /** Stops the node or cluster of the release, and starts this build on its data. */
+    public void upgrade() throws Exception {
+        if (hasCluster) {
+            run("scripts/cluster stop");
+        } else if (node.isEmpty()) {
+            start(RUN);
         }
+        node.ifPresent(RunningServer::terminate);
+        unlink();
+        link(Project.root(), Program.target());
+        run(hasCluster ? "scripts/cluster start" : lastStart);
     }
 
     /** Whether commands with {@code curl --json} can be run here. */
@@ -117,6 +133,20 @@ public final class Workplace implements AutoCloseable {
             cluster.close();
         }
         cluster.releasePorts();
+        unlink();
+    }
+
+    private void link(Path root, String build) throws IOException {
+        target = build;
+        cluster.set("WINDLASS_CLUSTER_TARGET", build);
+        Files.createSymbolicLink(project.resolve("lib"), root.resolve("server/" + build + "/lib"));
+        Files.createSymbolicLink(bin.resolve("windlass"), root.resolve("scripts/windlass"));
+        for (String folder : FOLDERS) {
+            Files.createSymbolicLink(project.resolve(folder), root.resolve(folder));
+        }
+    }
+
+    private void unlink() throws IOException {
         Files.delete(bin.resolve("windlass"));
         Files.delete(project.resolve("lib"));
         for (String folder : FOLDERS) {
@@ -126,6 +156,7 @@ public final class Workplace implements AutoCloseable {
 
     private String start(String command) throws IOException {
         node.ifPresent(RunningServer::terminate);
+        lastStart = command;
         ProcessBuilder builder = shell.prepare("exec " + withOwnPorts(command));
         RunningServer started = new RunningServer(builder.start());
         node = Optional.of(started);
@@ -137,7 +168,7 @@ public final class Workplace implements AutoCloseable {
         cluster.environment(variables);
         String java = Path.of(System.getProperty("java.home"), "bin").toString();
         variables.merge("PATH", java, (path, own) -> String.join(File.pathSeparator, bin.toString(), own, path));
-        variables.put("BUILT_TARGET", Program.target());
+        variables.put("BUILT_TARGET", target);
         variables.put("WINDLASS_DATA_DIR", data.toString());
         variables.put("WINDLASS_HTTP_PORT", ports.get(HTTP));
         variables.put("WINDLASS_BINARY_PORT", ports.get(BINARY));
