@@ -8,6 +8,7 @@ import io.windlass.base.client.Await;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.server.LocalNode;
 import io.windlass.server.PlacedNodes;
+import io.windlass.server.config.Systems;
 import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -29,8 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 class UnownedDraftsIT {
     private static final String SETTING = "hotel.pay.unowned";
     private static final KeySecret OWNER = KeySecret.draw(new SecureRandom());
-    private static final String KEYS =
-            "http.keys=" + OWNER.key("0", "read+write+operate").orElseThrow().line();
+    private static final String KEYS = "http.keys="
+            + OWNER.key("0", "read+write+operate", Systems.IN_GRANTS)
+                    .orElseThrow()
+                    .line();
 
     @TempDir
     private Path directory;
