@@ -40,7 +40,6 @@ public final class TransferPacking implements Packing<Wallets> {
     private final int tenant;
     private final Catalog catalog;
     private final ItemTexts texts;
-    private final ItemOutcomes outcomes;
     private final TransferWords transfers;
     private final WrittenTransfers packed;
     private final Sha256 sha256 = new Sha256();
@@ -51,7 +50,6 @@ public final class TransferPacking implements Packing<Wallets> {
         this.tenant = around.tenant();
         this.catalog = around.shared(Catalog.class);
         this.texts = texts;
-        this.outcomes = outcomes;
         this.transfers = new TransferWords(tenant, texts, outcomes.capacity());
         this.packed = new WrittenTransfers(transfers, catalog, outcomes);
     }
