@@ -43,7 +43,7 @@ public final class FusedNode implements AutoCloseable {
         }
         NodeConfig plan =
                 NodeConfig.of(new SettingsReader().arguments(arguments).settings(), new GroupCounts(disk));
-        node = new Node(impatient(plan), disk, (sets, friends, payments) -> features(), ends::add);
+        node = new Node(impatient(plan), disk, (sets, friends, payments, paysUnowned) -> features(), ends::add);
         port = node.start();
     }
 
