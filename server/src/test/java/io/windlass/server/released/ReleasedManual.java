@@ -58,7 +58,7 @@ final class ReleasedManual {
                 workplace.useRelease(checkout);
             }
             for (int i = 0; i < steps.size(); i++) {
-                if (data == NodeData.UPGRADED && i == steps.size() / 2) {
+                if (data == NodeData.UPGRADED && i == middle(steps)) {
                     workplace.upgrade();
                 }
                 Session.Step step = steps.get(i);
@@ -74,5 +74,14 @@ final class ReleasedManual {
             }
         }
         return differences;
+    }
+
+    /** The first command after the upgrade. It follows no poll, whose session could expire during a slow restart. */
+    private static int middle(List<Session.Step> steps) {
+        int middle = steps.size() / 2;
+        while (middle > 0 && steps.get(middle - 1).command().contains("/poll ")) {
+            middle--;
+        }
+        return middle;
     }
 }
