@@ -74,7 +74,9 @@
 
     <!-- What only the default build checks; the profiles below replace these values. -->
     <javac.werror>-Werror</javac.werror>
-    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
+    <!-- A pattern of paths; scripts/test names the files that the last release has unchanged. -->
+    <errorprone.excluded>none</errorprone.excluded>
+    <javac.errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*|${errorprone.excluded} -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -XepOpt:Immutable:KnownImmutable=io.windlass.kernel.answer.Rejection$Terms</javac.errorprone>
     <conf>${maven.multiModuleProjectDirectory}/conf</conf>
     <jvm.options>jvm-17.options</jvm.options>
 
