@@ -13,6 +13,18 @@ public enum Release {
     FORMAT_3("80717638", 3),
     FORMAT_4("2936e976", 4);
 
+    private static final String BUILD = """
+            set -euo pipefail
+            source scripts/common.sh
+            if [[ ! -e $1 ]]; then
+                mkdir -p "$1.new"
+                git archive "$0" | tar -x -C "$1.new"
+                mv "$1.new" "$1"
+            fi
+            cd "$1"
+            MAVEN_OPTS=$maven_jvm scripts/run --new-key
+            """;
+
     private final String commit;
     private final int format;
 
@@ -28,14 +40,10 @@ public enum Release {
 
     /** Takes it from the git history and builds it, unless an earlier run has. */
     Path checkout() throws IOException {
-        Path checkout = Project.root().resolve("server/target-released").resolve(commit);
-        if (!Files.exists(checkout)) {
-            Path unpacked = Files.createDirectories(checkout.resolveSibling(commit + ".new"));
-            String script = "set -o pipefail; git archive $0 | tar -x -C \"$1\"";
-            Commands.run(Project.root(), "bash", "-c", script, commit, unpacked.toString());
-            Files.move(unpacked, checkout);
-        }
-        Commands.run(checkout, "scripts/run", "--new-key");
-        return checkout;
+        Path releases = Files.createDirectories(Project.root().resolve("server/target-released"));
+        String checkout = releases.resolve(commit).toString();
+        // Tests in several processes ask at once.
+        Commands.run(Project.root(), "flock", checkout + ".lock", "bash", "-c", BUILD, commit, checkout);
+        return Path.of(checkout);
     }
 }
