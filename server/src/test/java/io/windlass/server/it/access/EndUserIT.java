@@ -9,13 +9,17 @@ import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +127,41 @@ class EndUserIT {
                     .ask("{\"op\":\"subscribe\",\"id\":\"1\",\"account_id\":\"" + name + "\"}", "account-not-found");
             phone.get("/v1/reservations?account_id=" + name).expect(200).has("/reservations/0/status", "");
             assertFalse(export(phone, "/v1/users/" + name).contains("USD"));
+        }
+    }
+
+    @Test
+    void aStreamWaitsForItsAccountAndGoesOnOnlyIfThatIsACustomers() throws Exception {
+        for (String kind : List.of("customer", "system")) {
+            String name = "later-" + kind;
+            Client phone = node.token(node.owner(), "user=" + name);
+            String events = "/v1/events?account_id=" + name;
+            String cut = phone.send("GET", events, "", "Accept", "application/json")
+                    .expect(200)
+                    .has("/waiting", "true")
+                    .at("/cut");
+            HttpRequest stream = HttpRequest.newBuilder(phone.base().resolve(events + "&from=now"))
+                    .headers("Authorization", "Bearer " + phone.key(), "Accept", "text/event-stream")
+                    .build();
+            var response = phone.http().send(stream, HttpResponse.BodyHandlers.ofLines());
+            assertEquals(200, response.statusCode());
+
+            send("PUT /v1/accounts/" + name, "{'currency':'USD','kind':'" + kind + "'}");
+
+            try (Stream<String> lines = response.body()) {
+                assertEquals(kind.equals("customer"), reaches(lines, "account.opened"), kind);
+            }
+            Got next = phone.send("GET", events + "&from=" + cut, "", "Accept", "application/json");
+            assertEquals(kind.equals("customer") ? "account.opened" : "", next.at("/events/0/type"));
+        }
+    }
+
+    /** Whether a stream gives a text before the node ends it. */
+    private static boolean reaches(Stream<String> lines, String text) {
+        try {
+            return lines.anyMatch(line -> line.contains(text));
+        } catch (UncheckedIOException reset) {
+            return false;
         }
     }
 

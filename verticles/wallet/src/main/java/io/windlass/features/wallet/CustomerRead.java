@@ -1,9 +1,11 @@
 package io.windlass.features.wallet;
 
+import io.windlass.features.wallet.history.EventPage;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -12,6 +14,8 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +52,26 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read) implemen
                                                 .isPresent()
                                         ? OK
                                         : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)))
-                .then(() -> read.begin(partitions));
+                .then(found -> read.begin(partitions), refusal -> withoutAccount(refusal, partitions));
+    }
+
+    /** A user may ask for events before its account is opened. It gets none until the account's kind is known. */
+    private Step<Wallets, Answer> withoutAccount(Answer refusal, int partitions) {
+        if (!(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
+            return Plan.refuse(refusal);
+        }
+        return Plan.read(Route.of(tenant, user), new IsOperatorAccount(tenant, user))
+                .then(isOfOperator -> isOfOperator ? Plan.refuse(refusal) : events.waiting(partitions));
+    }
+
+    private record IsOperatorAccount(int tenant, String name) implements RowLookup<Wallets, Boolean> {
+        @Override
+        public Boolean read(Wallets committed, Moment now) {
+            return committed
+                    .find(tenant, name)
+                    .filter(account -> account.profile().kind() != AccountKind.CUSTOMER)
+                    .isPresent();
+        }
     }
 
     @Override

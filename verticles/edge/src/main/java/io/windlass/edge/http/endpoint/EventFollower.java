@@ -128,7 +128,8 @@ public final class EventFollower<S> {
             return;
         }
         query = ListPages.following(query, page.cut());
-        pushed = thread.flatMap(own -> own.join(filter.orElseThrow(), page.cut(), new Pushes()));
+        pushed = thread.filter(any -> !page.isWaiting())
+                .flatMap(own -> own.join(filter.orElseThrow(), page.cut(), new Pushes()));
         if (pushed.isPresent()) {
             return;
         }

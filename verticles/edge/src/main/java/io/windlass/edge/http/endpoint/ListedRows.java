@@ -20,6 +20,7 @@ public final class ListedRows implements PartialWriter {
     private final String list;
     private List<? extends Document> rows = List.of();
     private final Map<String, String> texts = new HashMap<>();
+    private boolean isWaiting;
 
     private ListedRows(String list) {
         this.list = list;
@@ -72,6 +73,16 @@ public final class ListedRows implements PartialWriter {
     /** The cursor of the next page, if there is one. */
     public Optional<String> cursor() {
         return Optional.ofNullable(texts.get(CURSOR));
+    }
+
+    /** Whether the caller's right to later events is still open, so that each page has to check it. */
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    @Override
+    public void flag(String name, boolean value) {
+        isWaiting |= value && name.equals("waiting");
     }
 
     @Override

@@ -64,7 +64,10 @@ final class HistoryResults {
                                     Member.of("type", Shapes.text("^[A-Za-z.]+$", "transfer.succeeded")),
                                     Member.of("data", Shapes.members("{}"))))),
                     CUT,
-                    NEXT_CUTS),
+                    NEXT_CUTS,
+                    Member.of("waiting", Shapes.flag(true))
+                            .described("The user of the token has no account yet.")
+                            .sometimes()),
             "application/x-ndjson");
 
     static final Result TRANSFERS =

@@ -132,6 +132,20 @@ public final class EventPage implements Plan<Wallets> {
         return reader.read(place, partitions).then(parts -> add(parts, partitions));
     }
 
+    /** An empty page that stays at its start, so that the next request misses no event. */
+    public Step<Wallets, Answer> waiting(int partitions) {
+        Step<Wallets, EventCut> start = place.after().isPresent()
+                ? Plan.done(place.after().get())
+                : begin(partitions).map(now -> place.after().orElseThrow());
+        return start.map(after -> {
+            EventCut cut = after.sequences().isEmpty() ? after.with(1, 0) : after;
+            return Answer.done(out -> {
+                document(List.of(), cut, cut).write(out);
+                out.flag("waiting", true);
+            });
+        });
+    }
+
     private Step<Wallets, Answer> add(List<Part> found, int partitions) {
         Optional<Answer> refusal = found.stream()
                 .flatMap(part -> place.refusal(part.ancestry()).stream())
