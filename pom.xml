@@ -55,6 +55,8 @@
     <unit.excludedTags>release</unit.excludedTags>
     <it.tags/>
     <it.excludedTags>release</it.excludedTags>
+    <!-- Modules are tested side by side. The kernel and the server, which have the machine alone, take two. -->
+    <unit.forks>1</unit.forks>
     <!-- With three on two processors, two clusters can keep a third node from starting. -->
     <it.forks>2</it.forks>
     <!-- Whether tests with @Execution(CONCURRENT) run side by side within a class. -->
@@ -625,8 +627,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- The longest tests keep one processor busy each. -->
-            <forkCount>2</forkCount>
+            <forkCount>${unit.forks}</forkCount>
             <!-- The same order on every machine, and the longest classes do not come last. -->
             <runOrder>alphabetical</runOrder>
             <includes>

@@ -208,6 +208,7 @@ archive_classes() (
     exec 9> "server/$2/archive.lock"
     flock 9
     [[ ! $archive -nt server/$2/windlass-server.jar ]] || exit 0
+    [[ ! -t 2 ]] || say "archiving the classes, which speeds up every later start"
     dump_classes "$1" "server/$2/windlass-server.jar:server/$2/lib/*" "$archive"
 )
 
@@ -219,7 +220,7 @@ dump_classes() (
     data=$(mktemp -d)
     trap 'rm -rf "$data"' EXIT
     coproc started {
-        exec "$1/bin/java" "@$(options_file "$1")" -XX:ArchiveClassesAtExit="$3" \
+        exec "$1/bin/java" "@$(options_file "$1")" -XX:TieredStopAtLevel=1 -XX:ArchiveClassesAtExit="$3" \
             -Dlogback.configurationFile=conf/logging.xml \
             -cp "$2" io.windlass.server.Main --settings /dev/null \
             --set "data.dir=$data" --set http.port=0 --set binary.port=0 2> /dev/null

@@ -15,6 +15,7 @@
   <name>Windlass server</name>
 
   <properties>
+    <unit.forks>2</unit.forks>
     <!-- The pages of the manual are tests of one class. -->
     <it.parallel>true</it.parallel>
   </properties>

@@ -14,6 +14,10 @@
   <artifactId>windlass-kernel</artifactId>
   <name>Windlass kernel</name>
 
+  <properties>
+    <unit.forks>2</unit.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.commons</groupId>

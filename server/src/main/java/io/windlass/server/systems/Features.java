@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The systems of this server. A new one is a folder in {@code features} and a line here. */
+/** The systems of this server. A new one is a module in {@code verticles} and a line here. */
 public final class Features {
     private Features() {}
 
