@@ -19,8 +19,14 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 
-/** A read of an end user, who finds the account of that name only if it is a customer's. */
-record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read) implements Plan<Wallets> {
+/**
+ * A read of an end user, who finds the account of that name only if it is a customer's.
+ *
+ * @param mayWait whether all nodes know {@link IsOperatorAccount}
+ */
+record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read, boolean mayWait) implements Plan<Wallets> {
+    private static final int WAITING_FORMAT = 5;
+
     /** Guards those of {@code endpoints} that {@code rules} open to end users. */
     static List<Endpoint<Wallets>> guard(List<Endpoint<Wallets>> endpoints, AccessRules rules) {
         return endpoints.stream()
@@ -36,7 +42,8 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read) implemen
             Optional<String> user = request.principal().user();
             return user.isEmpty()
                     ? plain
-                    : plain.then(read -> Read.good(new CustomerRead(request.tenant(), user.get(), read)));
+                    : plain.then(read -> Read.good(
+                            new CustomerRead(request.tenant(), user.get(), read, request.writes(WAITING_FORMAT))));
         });
     }
 
@@ -57,7 +64,7 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read) implemen
 
     /** A user may ask for events before its account is opened. It gets none until the account's kind is known. */
     private Step<Wallets, Answer> withoutAccount(Answer refusal, int partitions) {
-        if (!(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
+        if (!mayWait || !(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
             return Plan.refuse(refusal);
         }
         return Plan.read(Route.of(tenant, user), new IsOperatorAccount(tenant, user))

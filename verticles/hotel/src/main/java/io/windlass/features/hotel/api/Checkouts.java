@@ -4,13 +4,16 @@ import static io.windlass.kernel.endpoint.Endpoint.Scope.WRITE;
 
 import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.orders.PaymentOrder;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.TransferOrder;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -63,11 +66,22 @@ final class Checkouts {
             if (user.isEmpty() || !paysUnowned) {
                 return Read.good(partitions -> Plan.submit(asUser));
             }
-            Route route = Route.of(request.tenant(), paying.id.reservationId());
             return pay(paying, "", request, payments)
-                    .then(asKey -> Read.good(partitions -> Plan.read(route, new IsUnowned(paying.id))
-                            .then(isUnowned -> Plan.submit(isUnowned ? asKey : asUser))));
+                    .then(asKey -> Read.good(partitions ->
+                            Plan.submit(asUser).recover(refusal -> payIfUnowned(paying.id, asKey, refusal))));
         });
+    }
+
+    /** A user's own draft never gets here, so it can be paid beside nodes of 0.4.0, which lack the lookup. */
+    private static Plan.Step<Hotels, Answer> payIfUnowned(
+            Reservation.Id id, Verb.Intent<Hotels> asKey, Answer refusal) {
+        boolean isHidden = refusal instanceof Rejected rejected
+                && rejected.rejection().code().equals(HotelRejection.RESERVATION_NOT_FOUND.code());
+        if (!isHidden) {
+            return Plan.refuse(refusal);
+        }
+        return Plan.read(Route.of(id.tenant(), id.reservationId()), new IsUnowned(id))
+                .then(isUnowned -> isUnowned ? Plan.submit(asKey) : Plan.refuse(refusal));
     }
 
     private static Read<Verb.Intent<Hotels>> pay(
