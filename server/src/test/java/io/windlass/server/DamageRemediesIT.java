@@ -30,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damages nodes that need keys, and carries out the advice of their messages and of the manual. */
+@Tag("release")
+@Tag("recovery")
 class DamageRemediesIT {
     private static final String SEGMENT = "partitions/1/00000000000000000001.log";
     private static final KeySecret OWNER = KeySecret.draw(new SecureRandom());
@@ -164,7 +166,6 @@ class DamageRemediesIT {
     }
 
     @Test
-    @Tag("release")
     void oneReplicaThatCannotStartIsRebuiltAndTwoNeedARestore() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, KEYS, "peers.replicas=3")) {
             String key = fill(nodes.client(3));
@@ -197,7 +198,6 @@ class DamageRemediesIT {
     }
 
     @Test
-    @Tag("release")
     void ofTwoDamagedReplicasThatRunOneNeedsANewDisk() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, KEYS, "peers.replicas=3")) {
             String key = fill(nodes.client(3));

@@ -13,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes end one log and archive another; then one has damage and one an empty disk. */
+@Tag("release")
+@Tag("recovery")
 class ClusterHistoryIT {
     private static final String TOPIC = "/v1/topics/orders";
     private static final String FIRST = "/00000000000000000001.log";

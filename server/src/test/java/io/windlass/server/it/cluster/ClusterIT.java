@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,8 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("release")
+    @Tag("recovery")
     void anOperatorMovesLeadershipAndAStopGivesItAway() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.tolerateStalls();
@@ -97,6 +100,8 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("release")
+    @Tag("recovery")
     void nodesComeAndGoWhileOthersServe() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");

@@ -10,10 +10,13 @@ import io.windlass.server.it.node.BackupIT;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup of one node is enough to have the whole cluster again, and never a second one. */
+@Tag("release")
+@Tag("recovery")
 class ClusterRestoreIT {
     private static final String ALICE = "/v1/accounts/alice?consistency=strong";
 

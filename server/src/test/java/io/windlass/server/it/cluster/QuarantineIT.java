@@ -18,10 +18,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica whose rows differ from the others' is detected and stops answering. */
+@Tag("release")
+@Tag("recovery")
 class QuarantineIT {
     private static final String LOG = "00000000000000000001.log";
     private static final int SEGMENT_HEAD = 64;

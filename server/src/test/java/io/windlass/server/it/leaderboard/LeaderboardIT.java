@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,8 @@ class LeaderboardIT {
     }
 
     @Test
+    @Tag("release")
+    @Tag("recovery")
     void everyNodeKnowsTheRanksAndGoesOnWithoutTheLeader() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");
@@ -109,6 +112,8 @@ class LeaderboardIT {
     }
 
     @Test
+    @Tag("release")
+    @Tag("recovery")
     void theFirstLeaderboardIsRefusedWhileANodeIsGoneThatHasToFoundItsGroup() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");

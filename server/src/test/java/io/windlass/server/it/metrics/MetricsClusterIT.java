@@ -27,6 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes scrape a target once and send a mail once, whichever of them is killed. */
+@Tag("release")
+@Tag("recovery")
 class MetricsClusterIT {
     private static final int PATIENCE_SECONDS = 60;
 
@@ -146,7 +148,6 @@ class MetricsClusterIT {
     }
 
     @Test
-    @Tag("release")
     void theLastNodeScrapesEvaluatesAndPagesAlone() throws Exception {
         try (ScrapedTarget target = new ScrapedTarget();
                 SmallMailServer mail = new SmallMailServer();
@@ -186,7 +187,6 @@ class MetricsClusterIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "3"})
-    @Tag("release")
     void aNodeThatStartsWithoutAMajorityPages(String placedReplicas) throws Exception {
         try (ScrapedTarget target = new ScrapedTarget();
                 SmallMailServer mail = new SmallMailServer();
@@ -248,7 +248,6 @@ class MetricsClusterIT {
     }
 
     @Test
-    @Tag("release")
     void aFollowerThatIsLeftAloneScrapes() throws IOException {
         try (ScrapedTarget target = new ScrapedTarget();
                 Cluster cluster = new Cluster(directory)) {

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka receives every event despite its own outages and the node's; clients notice nothing. */
+@Tag("release")
+@Tag("kafka")
 class KafkaIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String TOPIC = "windlass-events";
@@ -36,8 +38,6 @@ class KafkaIT {
     private Path directory;
 
     @Test
-    @Tag("release")
-    @Tag("kafka")
     void everyScoreArrivesWhateverStopsMeanwhile() throws Exception {
         try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
             Launch launch = Launch.on(directory.resolve("node")).with("kafka.servers=" + kafka.servers());

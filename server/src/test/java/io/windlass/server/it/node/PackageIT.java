@@ -15,10 +15,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tar of {@code scripts/package} runs a node outside the project, wherever it is unpacked. */
+@Tag("release")
+@Tag("packages")
 class PackageIT {
     /** Nothing that a person's shell has: no HOME, and what Kubernetes adds. */
     private static final Map<String, String> VARIABLES = Map.of(

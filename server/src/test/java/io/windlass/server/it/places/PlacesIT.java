@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,8 @@ class PlacesIT {
     }
 
     @Test
+    @Tag("release")
+    @Tag("recovery")
     void everyNodeAnswersAndGoesOnWithoutTheLeader() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");

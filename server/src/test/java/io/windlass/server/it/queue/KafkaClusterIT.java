@@ -31,10 +31,13 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that are written for Kafka go on when the node that decides is killed. */
+@Tag("release")
+@Tag("recovery")
 class KafkaClusterIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final int QUEUE = 2001 + Route.of(0, "orders").partition(3).orElseThrow();

@@ -17,10 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logs in each write mode, and fetches from their mappings. */
+@Tag("release")
+@Tag("recovery")
 class MappedLogsIT {
     private final int port = Launch.freePort();
     private final Random random = new Random(1);

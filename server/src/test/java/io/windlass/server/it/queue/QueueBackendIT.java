@@ -24,10 +24,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP paths of the queue in front of a real Kafka. */
+@Tag("release")
+@Tag("kafka")
 class QueueBackendIT {
     private static Kafka kafka;
     private static Admin admin;

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.TestFactory;
  * The power fails at each single step of what several partitions do together, in all of them at
  * once, while the client sends its request again: T17, T18, T19, T20, T25, T26, T27, T33 and T34.
  */
-@Tag("slow")
+@Tag("release")
+@Tag("recovery")
 class InterruptionTest {
     private static final Names NAMES = new Names(3, 1);
     private static final String BANK = NAMES.bank("u", 0);
