@@ -51,7 +51,7 @@ class SplitMutantsTest {
                     "both children keep the money of a stripe",
                     new SourceMutant(
                             HERITAGE, "accounts.change(handle, AccountRow.emptying(fork.sequence() + 1));", ""),
-                    "I4"),
+                    "other accounts"),
             new Planted(
                     "the clearing account misses a departed balance",
                     new SourceMutant(HERITAGE, "state.crossings().handOver(sibling, account);", ""),
