@@ -94,7 +94,7 @@ public final class UnownedDrafts {
     private void warn() {
         if (arePayable() && config.systems().has(Systems.Name.HOTEL)) {
             LOG.warn("any user's token can pay a hotel draft that has no user, as in 0.3.0:"
-                    + " give each draft its user, then set hotel.pay.unowned=off");
+                    + " give each new draft its user, then set hotel.pay.unowned=off");
         }
     }
 }

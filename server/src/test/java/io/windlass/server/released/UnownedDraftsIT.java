@@ -49,6 +49,12 @@ class UnownedDraftsIT {
             payFromAccount(ann, id).expect(403);
             String page = pay(ann, id).expect(202).at("/checkout_url");
             pay(ann, id).has("/checkout_url", page);
+            token(hotel, "eve")
+                    .post(
+                            "/v1/reservations",
+                            "{\"reservation_id\":\"" + id + "\",\"return_url\":\"https://eve.example/\"}")
+                    .expect(409)
+                    .has("/code", "payment-pending");
             ann.get(path).expect(404);
             ann.get(path + "/live").expect(404);
             ann.post(path + "/cancel", "{}").expect(404);

@@ -68,20 +68,31 @@ final class Checkouts {
             }
             return pay(paying, "", request, payments)
                     .then(asKey -> Read.good(partitions ->
-                            Plan.submit(asUser).recover(refusal -> payIfUnowned(paying.id, asKey, refusal))));
+                            Plan.submit(asUser).recover(refusal -> payIfUnowned(paying, asKey, refusal))));
         });
     }
 
     /** A user's own draft never gets here, so it can be paid beside nodes of 0.4.0, which lack the lookup. */
-    private static Plan.Step<Hotels, Answer> payIfUnowned(
-            Reservation.Id id, Verb.Intent<Hotels> asKey, Answer refusal) {
+    private static Plan.Step<Hotels, Answer> payIfUnowned(Paying paying, Verb.Intent<Hotels> asKey, Answer refusal) {
         boolean isHidden = refusal instanceof Rejected rejected
                 && rejected.rejection().code().equals(HotelRejection.RESERVATION_NOT_FOUND.code());
         if (!isHidden) {
             return Plan.refuse(refusal);
         }
-        return Plan.read(Route.of(id.tenant(), id.reservationId()), new IsUnowned(id))
-                .then(isUnowned -> isUnowned ? Plan.submit(asKey) : Plan.refuse(refusal));
+        Route route = Route.of(paying.id.tenant(), paying.id.reservationId());
+        return Plan.read(route, new IsUnowned(paying.id))
+                .then(isUnowned -> isUnowned
+                        ? Plan.submit(asKey).then(answer -> unlessForeignPage(route, paying, answer))
+                        : Plan.refuse(refusal));
+    }
+
+    /** A checkout page shows its return URL, which may hold the first payer's token for the reservation. */
+    private static Plan.Step<Hotels, Answer> unlessForeignPage(Route route, Paying paying, Answer answer) {
+        if (answer instanceof Answer.Accepted accepted && accepted.success() == Success.PENDING) {
+            return Plan.read(route, new ReturnsTo(paying.id, paying.returnUrl.orElseThrow()))
+                    .map(isOwn -> isOwn ? answer : Answer.rejected(HotelRejection.PAYMENT_PENDING));
+        }
+        return Plan.done(answer);
     }
 
     private static Read<Verb.Intent<Hotels>> pay(
