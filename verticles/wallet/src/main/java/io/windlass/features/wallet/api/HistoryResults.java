@@ -61,7 +61,7 @@ final class HistoryResults {
                                     CUT,
                                     WalletResults.POSITION,
                                     WalletResults.TIME,
-                                    Member.of("type", Shapes.text("^[A-Za-z.]+$", "transfer.succeeded")),
+                                    Member.of("type", Shapes.text("^[A-Za-z.]+$|^[a-z._]+$", "transfer.succeeded")),
                                     Member.of("data", Shapes.members("{}"))))),
                     CUT,
                     NEXT_CUTS,
