@@ -27,6 +27,8 @@ final class PageItems {
                 .map(item -> item.propertyStream()
                         .filter(member -> member.getKey()
                                 .matches(".*id|name|user|topic|group|path|position|date|time|season|amount"))
+                        // A hold shows the position and time of the read, which any other event moves.
+                        .filter(member -> !page.has("holds") || !member.getKey().matches("position|time"))
                         .toList()
                         .toString())
                 .toList();
