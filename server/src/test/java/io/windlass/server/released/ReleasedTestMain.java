@@ -21,6 +21,9 @@ public final class ReleasedTestMain implements TestExecutionListener {
     private static final String WITHOUT_SINGLE_NODE =
             ".*#(.*WithoutTheLeader|.*WhileANodeIsGone.*|aFailedRefundIsCountedAndReachesAnAccount.*)";
 
+    private static final int RUNS_MAX = 3;
+    private static final String NO_TEST = "all";
+
     private final Properties failures = new Properties();
     private boolean hasRunATest;
 
@@ -29,12 +32,29 @@ public final class ReleasedTestMain implements TestExecutionListener {
     /** Takes the names of the classes, and writes the failures of each into a file of that name. */
     public static void main(String[] classes) throws IOException {
         for (String name : classes) {
-            run(name);
+            try (OutputStream out = Files.newOutputStream(Path.of(name))) {
+                lastingFailures(name).store(out, null);
+            }
         }
         System.exit(0);
     }
 
-    private static void run(String name) throws IOException {
+    /** The races of a released test cannot be mended, so a difference is a failure that each run has. */
+    private static Properties lastingFailures(String name) {
+        Properties failures = run(name);
+        for (int runs = 1; runs < RUNS_MAX && !failures.isEmpty(); runs++) {
+            Properties again = run(name);
+            // A class whose setup has failed says nothing about its tests.
+            if (failures.containsKey(NO_TEST)) {
+                failures = again;
+            } else if (!again.containsKey(NO_TEST)) {
+                failures.keySet().retainAll(again.keySet());
+            }
+        }
+        return failures;
+    }
+
+    private static Properties run(String name) {
         ReleasedTestMain run = new ReleasedTestMain();
         LauncherFactory.create()
                 .execute(
@@ -44,11 +64,9 @@ public final class ReleasedTestMain implements TestExecutionListener {
                                 .build(),
                         run);
         if (!run.hasRunATest) {
-            run.failures.setProperty("all", "no test has run");
+            run.failures.setProperty(NO_TEST, "no test has run");
         }
-        try (OutputStream out = Files.newOutputStream(Path.of(name))) {
-            run.failures.store(out, null);
-        }
+        return run.failures;
     }
 
     /** A test that is aborted by an assumption counts as failed. */

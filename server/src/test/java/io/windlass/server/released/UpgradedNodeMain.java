@@ -16,9 +16,17 @@ public final class UpgradedNodeMain {
 
     private UpgradedNodeMain() {}
 
-    /** Takes the checkout of the release, then the main class and the arguments of a node. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        List<String> ofNode = List.of(arguments).subList(2, arguments.length);
+    /** Takes the checkout of the release, then the main class and the arguments of a node or a verb. */
+    public static void main(String[] arguments) throws Exception {
+        List<String> rest = List.of(arguments).subList(2, arguments.length);
+        Class<?> program = Class.forName(arguments[1]);
+        if (program == Main.class) {
+            provideData(arguments[0], rest);
+        }
+        program.getMethod("main", String[].class).invoke(null, (Object) rest.toArray(String[]::new));
+    }
+
+    private static void provideData(String checkout, List<String> ofNode) throws IOException, InterruptedException {
         Path data = ofNode.stream()
                 .filter(setting -> setting.startsWith(DATA))
                 .map(setting -> Path.of(setting.substring(DATA.length())))
@@ -30,14 +38,13 @@ public final class UpgradedNodeMain {
                     .toList();
             Path begun = Path.of("data " + String.join(" ", stored)).toAbsolutePath();
             if (!Files.exists(begun)) {
-                begin(arguments[0], stored, begun);
+                begin(checkout, stored, begun);
             }
             Files.createDirectories(data);
             awaitSuccess(new ProcessBuilder("cp", "-a", begun + "/.", data.toString())
                     .inheritIO()
                     .start());
         }
-        Main.main(ofNode.toArray(String[]::new));
     }
 
     /** Lets the release begin a directory, which all nodes with these settings copy. */
