@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Connections end well when a node is gone, silent, wrong or no node at all. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class PeerFaultTest {
-    private static final PeerHello B = new PeerHello(PeerHello.VERSION, "test", "b", "a", 3, "");
+    private static final PeerHello B = new PeerHello(PeerHello.VERSION, "test", "b", "a", PeerHello.FORMAT_MIN, "");
 
     private final Cluster cluster = new Cluster("a", "b", "c");
     private final Queue<Byte> received = new ConcurrentLinkedQueue<>();
@@ -58,11 +58,11 @@ class PeerFaultTest {
     void whoIsNotMeantIsRefused() throws IOException {
         cluster.start("a");
         List<PeerHello> wrong = List.of(
-                new PeerHello(PeerHello.VERSION, "other", "b", "a", 3, ""),
-                new PeerHello(PeerHello.VERSION, "test", "b", "c", 3, ""),
-                new PeerHello(PeerHello.VERSION, "test", "d", "a", 3, ""),
-                new PeerHello(PeerHello.VERSION, "test", "a", "a", 3, ""),
-                new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", 3, ""));
+                new PeerHello(PeerHello.VERSION, "other", "b", "a", PeerHello.FORMAT_MIN, ""),
+                new PeerHello(PeerHello.VERSION, "test", "b", "c", PeerHello.FORMAT_MIN, ""),
+                new PeerHello(PeerHello.VERSION, "test", "d", "a", PeerHello.FORMAT_MIN, ""),
+                new PeerHello(PeerHello.VERSION, "test", "a", "a", PeerHello.FORMAT_MIN, ""),
+                new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", PeerHello.FORMAT_MIN, ""));
         for (PeerHello hello : wrong) {
             try (RawPeer peer = RawPeer.connect(cluster.port("a"))) {
                 assertEquals(FrameKind.REFUSED, peer.hello(hello).next(), hello.toString());

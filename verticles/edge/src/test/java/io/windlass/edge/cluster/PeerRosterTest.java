@@ -75,7 +75,7 @@ class PeerRosterTest {
     private FrameKind answer(String from, String data, Address at) throws IOException {
         var caller = Optional.of(new PeerHello.Caller(at, false, Optional.empty()));
         try (RawPeer guest = RawPeer.connect(cluster.port("a"))) {
-            return guest.hello(new PeerHello(PeerHello.VERSION, "test", from, "a", 3, data, caller))
+            return guest.hello(new PeerHello(PeerHello.VERSION, "test", from, "a", PeerHello.FORMAT_MIN, data, caller))
                     .next();
         }
     }

@@ -72,7 +72,7 @@ class PeerTlsTest {
         assertFalse(cluster.node("b").network().isReachable("a"));
         assertFalse(cluster.node("a").network().isReachable("b"));
         try (RawPeer plain = RawPeer.connect(cluster.port("a"))) {
-            plain.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 3, ""));
+            plain.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", PeerHello.FORMAT_MIN, ""));
             plain.awaitEnd();
         }
     }
