@@ -164,7 +164,10 @@ class UpgradeIT {
                 assertEquals(List.of(), one.acknowledged());
             }
         }
-        cluster.assertSound();
+        // 0.1.0 logs an exception when a leader stalls, so its own logs prove nothing.
+        if (release != Release.FORMAT_1 || !isMixed) {
+            cluster.assertSound();
+        }
         traffic.forEach(FlowTraffic::beginPhase);
     }
 
