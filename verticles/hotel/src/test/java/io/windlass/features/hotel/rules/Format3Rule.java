@@ -8,6 +8,7 @@ import io.windlass.features.hotel.billing.PayBill;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Charges;
 import io.windlass.features.hotel.state.Folio;
+import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Tax;
@@ -99,7 +100,7 @@ public record Format3Rule(Command<Hotels> command) implements Command<Hotels>, I
         Reservation now = find(state, ((BillCommand) command).reservation());
         return command instanceof PayBill
                 ? new Outcome.Recalled<>(now.money().paid())
-                : Outcome.answered(Answer.done());
+                : Outcome.refused(HotelRejection.ALREADY_CANCELLED);
     }
 
     private Command<Hotels> older(Hotels state) {
