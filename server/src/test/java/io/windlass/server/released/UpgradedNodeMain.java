@@ -16,10 +16,15 @@ public final class UpgradedNodeMain {
 
     private UpgradedNodeMain() {}
 
-    /** Takes the checkout of the release, then the main class and the arguments of a node or a verb. */
+    /** Takes the checkout of the release, then properties, the main class and the arguments of a node or a verb. */
     public static void main(String[] arguments) throws Exception {
-        List<String> rest = List.of(arguments).subList(2, arguments.length);
-        Class<?> program = Class.forName(arguments[1]);
+        int at = 1;
+        for (; arguments[at].startsWith("-D"); at++) {
+            String[] property = arguments[at].substring(2).split("=", 2);
+            System.setProperty(property[0], property[1]);
+        }
+        List<String> rest = List.of(arguments).subList(at + 1, arguments.length);
+        Class<?> program = Class.forName(arguments[at]);
         if (program == Main.class) {
             provideData(arguments[0], rest);
         }
