@@ -11,6 +11,7 @@ import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.Systems;
@@ -63,11 +64,19 @@ record NodeBudget(
     }
 
     private Optional<Shortage> shortage(Feature<?> feature) {
-        List<Headroom> rooms = partitions.headrooms(feature.group());
-        return rooms.stream()
-                .flatMap(room -> room.shortage(feature.priority(), true).stream())
+        return partitions.headrooms(feature.group()).stream()
+                .flatMap(room -> room.diskShortage(feature.priority()).stream())
                 .findFirst()
-                .or(() -> diskShortage(partitions, feature.priority()));
+                .or(() -> diskShortage(partitions, feature.priority()))
+                .or(() -> memoryShortage(feature));
+    }
+
+    private Optional<Shortage> memoryShortage(Feature<?> feature) {
+        return config.groups()
+                .named(feature.group())
+                .map(group -> config.memory().data(MemoryPart.tablesOf(group.kind())))
+                .flatMap(part -> part.of(feature.access().system()).shortage())
+                .map(why -> new Shortage(Shortage.MEMORY, why));
     }
 
     /** Writes the members of {@code GET /v1/info}. */

@@ -3,6 +3,8 @@ package io.windlass.server.config;
 import io.windlass.edge.listener.OpenConnections;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
@@ -13,71 +15,76 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The division of the heap. Parts that the settings name are fixed, and the others share the rest
- * of the budget by their weights.
+ * One pool of memory, on which all parts draw beyond their reserves. Settings cap a part. Data may fill what the
+ * reserves for work in progress leave, and work borrows what data does not use.
  *
  * @param heapBytes the largest heap
  * @param pools one for each part
+ * @param lasting the data that cannot be evicted, with the reserves for it
+ * @param data the parts that hold data
  */
-public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
+public record MemoryBudget(
+        long heapBytes, Map<MemoryPart, MemoryPool> pools, MemoryPool lasting, Map<MemoryPart, PartMemory> data) {
     /** The rest of the heap is for the code's own objects, snapshots and the garbage collector. */
     static final int BUDGET_PERCENT = 80;
 
     /** Two of the largest JSON batches. */
     private static final int REQUESTS_MIN = 8 << 20;
 
-    /** The parts without a setting keep this share of the heap, whatever released settings say. */
-    private static final int REST_PERCENT_MIN = 10;
+    /** Data keeps this share of the heap, whatever the settings reserve for work. */
+    private static final int DATA_PERCENT_MIN = 16;
 
     /** With less, a partition would refuse a part of the largest batch. */
     private static final int QUEUED_MIN = 7 << 20;
 
+    private static final int WORK_PERCENT_MAX = 70;
     private static final int WHOLE = 100;
     private static final String OTHER_TENANTS = "default";
     private static final Pattern SHARE = Pattern.compile("(\\w+) *= *(100|[1-9][0-9]?) *%?");
 
     static MemoryBudget of(Settings settings, Systems systems, long heapBytes) {
-        Map<MemoryPart, Long> bytes = named(settings, heapBytes);
-        addReleased(settings, bytes);
-        bytes.keySet().removeIf(part -> part.weight(systems) == 0);
-        if (rest(bytes, MemoryPart.REQUESTS, systems, heapBytes) < REQUESTS_MIN) {
-            bytes.putIfAbsent(MemoryPart.REQUESTS, (long) REQUESTS_MIN);
-        }
-        IntUnaryOperator tenants = tenants(settings);
+        Map<MemoryPart, Long> caps = named(settings, heapBytes);
+        addReleased(settings, caps);
+        long percent = heapBytes / WHOLE;
+        Map<MemoryPart, Long> dataReserves = new EnumMap<>(MemoryPart.class);
         Map<MemoryPart, MemoryPool> pools = new EnumMap<>(MemoryPart.class);
+        MemoryPool all = root("all parts", percent * BUDGET_PERCENT, settings);
         for (MemoryPart part : MemoryPart.values()) {
-            long limit = bytes.getOrDefault(part, rest(bytes, part, systems, heapBytes));
-            pools.put(
-                    part,
-                    settings.list(Setting.MEMORY_TENANTS).isEmpty()
-                            ? new MemoryPool(part.word(), limit)
-                            : new MemoryPool(part.word(), limit, tenants));
+            long min = part == MemoryPart.REQUESTS ? REQUESTS_MIN : 0;
+            long cap =
+                    part.isOn(systems) ? caps.getOrDefault(part, Math.max(min, percent * part.capPercent(systems))) : 0;
+            long reserve = Math.min(cap, Math.max(min, percent * part.reservePercent));
+            if (part.isData()) {
+                dataReserves.put(part, reserve);
+                caps.put(part, cap);
+            } else {
+                pools.put(part, all.part(part.word(), caps.containsKey(part) ? cap : reserve, cap));
+            }
         }
-        return new MemoryBudget(heapBytes, pools);
+        MemoryPool lasting = root("data", Math.max(all.free(), percent * DATA_PERCENT_MIN), settings);
+        long shared = lasting.limit() - sum(dataReserves.values());
+        Map<MemoryPart, PartMemory> data = new EnumMap<>(MemoryPart.class);
+        dataReserves.forEach((part, reserve) -> {
+            pools.put(part, all.part(part.word(), reserve, Math.min(caps.get(part), reserve + shared)));
+            data.put(part, new PartMemory(pools.get(part), lasting));
+        });
+        return new MemoryBudget(heapBytes, pools, lasting, data);
     }
 
-    /** The share of {@code part} in the bytes that the fixed parts leave. */
-    private static long rest(Map<MemoryPart, Long> fixed, MemoryPart part, Systems systems, long heapBytes) {
-        long left = heapBytes / WHOLE * BUDGET_PERCENT - sum(fixed.values());
-        int weights = Arrays.stream(MemoryPart.values())
-                .filter(one -> !fixed.containsKey(one))
-                .mapToInt(one -> one.weight(systems))
-                .sum();
-        long shared = Math.max(left, heapBytes / WHOLE * REST_PERCENT_MIN);
-        return shared / Math.max(1, weights) * part.weight(systems);
+    private static MemoryPool root(String name, long limit, Settings settings) {
+        return settings.list(Setting.MEMORY_TENANTS).isEmpty()
+                ? new MemoryPool(name, limit)
+                : new MemoryPool(name, limit, tenants(settings));
     }
 
     private static Map<MemoryPart, Long> named(Settings settings, long heapBytes) {
         Map<String, Integer> percents = percents(settings, Setting.MEMORY_PARTS, "series=20%");
-        int most = BUDGET_PERCENT - REST_PERCENT_MIN;
-        if (percents.values().stream().mapToInt(Integer::intValue).sum() > most) {
-            throw new SettingsException("memory.parts may name at most " + most + "% of the heap together");
-        }
         List<String> words =
                 Arrays.stream(MemoryPart.values()).map(MemoryPart::word).toList();
         Map<MemoryPart, Long> bytes = new EnumMap<>(MemoryPart.class);
@@ -87,6 +94,14 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
             }
             bytes.put(MemoryPart.valueOf(word.toUpperCase(Locale.ROOT)), heapBytes / WHOLE * percent);
         });
+        long reserved = bytes.keySet().stream()
+                .filter(part -> !part.isData())
+                .mapToLong(bytes::get)
+                .sum();
+        if (reserved > heapBytes / WHOLE * WORK_PERCENT_MAX) {
+            throw new SettingsException(
+                    "memory.parts may reserve at most " + WORK_PERCENT_MAX + "% of the heap for work in progress");
+        }
         return bytes;
     }
 
@@ -140,20 +155,25 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         return pools.get(part);
     }
 
-    /** The sum of all limits in bytes. */
+    public PartMemory data(MemoryPart part) {
+        return data.get(part);
+    }
+
+    /** The size of the pool in bytes. */
     public long limit() {
-        return pools.values().stream().mapToLong(MemoryPool::limit).sum();
+        return heapBytes / WHOLE * BUDGET_PERCENT;
     }
 
     /** Narrows {@code usual} to one partition of {@code group}. Money gets half of the commands. */
     Limits limits(Limits usual, PartitionGroup group, Groups groups) {
-        MemoryPool tables = pool(MemoryPart.tablesOf(group.kind()));
+        PartMemory tables = data(MemoryPart.tablesOf(group.kind()));
         MemoryPool commands = pool(MemoryPart.COMMANDS);
         int others = groups.others().size();
         int ways = others == 0 ? 1 : group.kind() == GroupKind.MONEY ? 2 : 2 * others;
         long queued = commands.limit() / ways / group.partitions();
-        return usual.withTables(tables.limit() / group.partitions())
-                .within(new Limits.Budget(tables, commands, Math.max(QUEUED_MIN, queued)));
+        return usual.withTables(tables.limit())
+                .within(new Limits.Budget(
+                        Optional.of(tables), commands, Math.max(QUEUED_MIN, queued), () -> FreeMemory.UNLIMITED));
     }
 
     /** The number of connections that their part holds. */

@@ -18,7 +18,6 @@ import io.windlass.server.settings.Settings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /**
  * The settings of one node.
@@ -92,7 +91,7 @@ public record NodeConfig(
                 PartitionFiles.frameBytesMax(segment) / 2,
                 usual.framesInFlight(),
                 usual.waitNanos(),
-                state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
+                state(settings, memory.pool(MemoryPart.MONEY).limit()));
         AccessConfig access = AccessConfig.of(settings, counts, http.isPrivate());
         return new NodeConfig(
                 PeerConfig.of(settings, groups.switchedOff(), counts.isBeforeFormat4()),
@@ -159,8 +158,7 @@ public record NodeConfig(
     /** All bounds of the node. */
     public NodeLimits allLimits() {
         int eventBytes = PartitionFiles.log(1, segmentBytes).eventBytesMax();
-        return new NodeLimits(
-                http, binary, memory.limits(limits, money(), groups), money().partitions(), eventBytes, memory);
+        return new NodeLimits(http, binary, memory.limits(limits, money(), groups), eventBytes, memory);
     }
 
     /** The group that every node has. */
@@ -179,13 +177,10 @@ public record NodeConfig(
         return new PartitionSettings(group.name(), features, raft, own);
     }
 
-    /** A replica of {@code partition}, one of {@code share} of its group that this node has. */
-    public PartitionSettings replica(PartitionSettings partition, ReplicaPlacement placement, IntSupplier share) {
+    /** A replica of {@code partition} on this node. */
+    public PartitionSettings replica(PartitionSettings partition, ReplicaPlacement placement) {
         return new PartitionSettings(
-                partition.group(),
-                partition.features(),
-                partition.raft().placed(placement),
-                partition.limits().sharing(share));
+                partition.group(), partition.features(), partition.raft().placed(placement), partition.limits());
     }
 
     /** An empty Redis is filled from the log, so it needs all scores. */

@@ -5,6 +5,7 @@ import io.windlass.edge.listener.ReplyRoom;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.ports.memory.PartMemory;
 
 /**
  * The bounds of a node, as they are printed at its start and shown in {@code GET /v1/info}.
@@ -12,12 +13,10 @@ import io.windlass.kernel.partition.node.Limits;
  * @param http the HTTP limits
  * @param binary the limits of the binary port
  * @param partition the limits of each partition
- * @param partitions the number of partitions
  * @param eventBytes how many bytes one command may write to the log
  * @param memory the division of the heap
  */
-record NodeLimits(
-        HttpConfig http, BinaryConfig binary, Limits partition, int partitions, int eventBytes, MemoryBudget memory)
+record NodeLimits(HttpConfig http, BinaryConfig binary, Limits partition, int eventBytes, MemoryBudget memory)
         implements Document {
     @Override
     public void write(DocumentWriter out) {
@@ -41,8 +40,10 @@ record NodeLimits(
         out.number("pending_events", partition.pendingEvents());
         out.number("pending_bytes", partition.pendingBytes());
         out.number("lookups", partition.lookups());
-        out.number("table_bytes", partition.state().tableBytes() * partitions);
-        out.number("table_bytes_for_new_accounts", partition.state().openingBytes() * partitions);
+        out.number("table_bytes", partition.state().tableBytes());
+        out.number(
+                "table_bytes_for_new_accounts",
+                PartMemory.largestHolder(partition.state().tableBytes()));
         out.number("ids_hot", partition.state().ids().hot());
         out.number("ids_sealed", partition.state().ids().sealed());
         out.number("wait_milliseconds", partition.waitNanos() / 1_000_000);

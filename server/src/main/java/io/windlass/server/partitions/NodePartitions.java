@@ -213,7 +213,6 @@ public final class NodePartitions {
         }
         return deployed.onSuccess(done -> {
             openings.put(group, group.numbers().stream().map(all::get).toList(), known);
-            placement.share(group);
             placement.agent().open(group.numbers());
             follow();
         });
@@ -235,7 +234,7 @@ public final class NodePartitions {
             return;
         }
         PartitionGroup group = config.groups().having(number).orElseThrow();
-        HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
+        HostedPartition replica = maker.of(partition.verticle(), seat, threads);
         replica.watch().whenBack(() -> maker.align(group));
         forks.inheritances().passTo(partition.verticle());
         partition

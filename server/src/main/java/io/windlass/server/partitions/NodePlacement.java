@@ -11,13 +11,9 @@ import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
-import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
-import io.windlass.server.config.PartitionGroup;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
@@ -27,7 +23,6 @@ public final class NodePlacement {
     private final Optional<PeerNetwork> peers;
     private final Promise<Void> removed = Promise.promise();
 
-    private final Map<GroupKind, MemoryShare> shares = new ConcurrentHashMap<>();
     private volatile IntPredicate isWhole = partition -> true;
     private volatile Optional<PlacementAgent> agent = Optional.empty();
 
@@ -47,14 +42,6 @@ public final class NodePlacement {
     /** The cluster as this node sees it. Any thread. */
     public ClusterView view() {
         return agent.map(PlacementAgent::view).orElse(ClusterView.EMPTY);
-    }
-
-    /** The number of replicas among which this node divides a group's memory. */
-    MemoryShare share(PartitionGroup group) {
-        return shares.computeIfAbsent(
-                        group.kind(),
-                        kind -> new MemoryShare(maker.config().peers().node(), this::view))
-                .among(group.numbers());
     }
 
     /** Lets moves here wait until {@code test} accepts their partition. Call before the start. */

@@ -14,6 +14,7 @@ import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
@@ -28,7 +29,6 @@ import io.windlass.server.replica.SeparateLoops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -73,16 +73,16 @@ public record Replicas(
         return all;
     }
 
-    /** A replica that has not been deployed, one of {@code share} of its group on this node. */
-    HostedPartition of(
-            PartitionVerticle partition, ReplicaPlacement placement, IntSupplier share, ReplicaThreads threads) {
+    /** A replica that has not been deployed. */
+    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, ReplicaThreads threads) {
         int number = partition.settings().number();
         PeerConfig peers = config.peers();
         PartitionMeters meters =
                 new PartitionMeters(registry, number, partition.settings().features());
-        PartitionSettings settings = config.replica(partition.settings(), placement, share);
-        meters.watchSpace(() -> settings.limits().stateNow().tableBytes());
-        meters.watchUtilization(() -> settings.limits().stateNow().openingBytes(), disk.budget()::usedShare);
+        PartitionSettings settings = config.replica(partition.settings(), placement);
+        PartMemory memory = settings.limits().budget().tables().orElseThrow();
+        meters.watchSpace(memory::free);
+        meters.watchUtilization(memory::utilization, disk.budget()::usedShare);
         return new HostedPartition(
                 vertx,
                 partition,
@@ -92,12 +92,7 @@ public record Replicas(
                         .description("Stalls of the Raft thread of 0.3 s or longer")
                         .tag("partition", Integer.toString(number))
                         .register(registry),
-                new PartitionWatch(
-                        peers.node(),
-                        number,
-                        service,
-                        meters,
-                        settings.limits().budget().tables()),
+                new PartitionWatch(peers.node(), number, service, meters),
                 new PreferredLeader(number, peers.node(), peers.names(), isReachable));
     }
 

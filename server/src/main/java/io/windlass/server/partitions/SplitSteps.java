@@ -139,11 +139,6 @@ final class SplitSteps {
                                 group,
                                 partitions.tableBytes(group),
                                 replicas(group).count())
-                        .or(() -> partitions
-                                .replicas(group.name())
-                                .flatMap(one ->
-                                        SplitRoom.crowding(group, one.watch().memoryUtilization()).stream())
-                                .findFirst())
                         .map(why -> named(Unavailable.Reason.STORAGE_FULL, why))
                         .or(() -> partitions
                                 .trouble()

@@ -29,7 +29,6 @@ public final class PartitionMeters {
 
     private volatile long tableBytes;
     private volatile long lastingBytes;
-    private volatile LongSupplier openingBytes = () -> Long.MAX_VALUE;
     private volatile boolean isWritable = true;
     private final Map<Integer, Counter> events = new HashMap<>();
     private final Map<String, Counter> businessEvents = new HashMap<>();
@@ -107,7 +106,7 @@ public final class PartitionMeters {
     }
 
     /** Registers gauges for table memory and its limit, writability, and the start of the log. */
-    public void watchSpace(LongSupplier tableLimitBytes) {
+    public void watchSpace(LongSupplier freeBytes) {
         gauge("windlass_log_first_position", () -> firstSequence)
                 .description("Sequence of the oldest event that retention has kept in the log")
                 .register(registry);
@@ -117,8 +116,8 @@ public final class PartitionMeters {
         gauge("windlass_table_bytes", () -> tableBytes)
                 .description("Memory used by the tables")
                 .register(registry);
-        gauge("windlass_table_limit_bytes", tableLimitBytes::getAsLong)
-                .description("Memory limit of the tables; at three quarters nothing new can be created")
+        gauge("windlass_table_limit_bytes", () -> lastingBytes + Math.max(0, freeBytes.getAsLong()))
+                .description("Size to which the tables could grow if they took all free memory")
                 .register(registry);
         gauge("windlass_writable", () -> isWritable ? 1 : 0)
                 .description("0 while the partition refuses writes because the disk is full")
@@ -203,14 +202,9 @@ public final class PartitionMeters {
                 .register(registry);
     }
 
-    /** Registers the shares in use; {@code opening} is the size of the tables at which nothing new is created. */
-    public void watchUtilization(LongSupplier opening, DoubleSupplier disk) {
-        openingBytes = opening;
-        utilization.register(registry, number, this::memoryUtilization, disk);
-    }
-
-    double memoryUtilization() {
-        return (double) lastingBytes / openingBytes.getAsLong();
+    /** Registers the shares in use. */
+    public void watchUtilization(DoubleSupplier memory, DoubleSupplier disk) {
+        utilization.register(registry, number, memory, disk);
     }
 
     Utilization utilization() {

@@ -7,7 +7,6 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.node.Headroom;
-import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.raft.DivergedException;
 import io.windlass.kernel.raft.ReplicaRemovedException;
 import io.windlass.kernel.raft.transfer.FilesReplacedException;
@@ -27,7 +26,6 @@ public final class PartitionWatch extends FileNews {
 
     private final NodeService service;
     private final PartitionMeters meters;
-    private final MemoryPool tables;
     private final ProgressBar progress;
 
     private final StackTraces traces = new StackTraces(LOG);
@@ -46,7 +44,7 @@ public final class PartitionWatch extends FileNews {
     private volatile long tableBytes;
     private volatile Headroom headroom;
 
-    public PartitionWatch(String node, int partition, NodeService service, PartitionMeters meters, MemoryPool tables) {
+    public PartitionWatch(String node, int partition, NodeService service, PartitionMeters meters) {
         super(partition);
         this.node = node;
 
@@ -54,8 +52,7 @@ public final class PartitionWatch extends FileNews {
         this.standing = ReplicaStatus.atStart(partition);
         this.service = service;
         this.meters = meters;
-        this.tables = tables;
-        this.headroom = Headroom.ample(tables.name());
+        this.headroom = Headroom.AMPLE;
         this.progress = ProgressBar.onTerminal(System.err);
 
         meters.watch(this::standing);
@@ -81,7 +78,7 @@ public final class PartitionWatch extends FileNews {
         return removed.future();
     }
 
-    /** Gives back the memory and the meters of a replica that has ended for good. */
+    /** Removes the meters of a replica that has ended for good. */
     void close() {
         memory(0, 0);
         meters.close();
@@ -100,11 +97,6 @@ public final class PartitionWatch extends FileNews {
     /** The memory that the partition's tables hold, in bytes. Any thread. */
     public long tableBytes() {
         return tableBytes;
-    }
-
-    /** The used share of the memory for new rows. Any thread. */
-    public double memoryUtilization() {
-        return meters.memoryUtilization();
     }
 
     /** The room that the partition has left. Any thread. */
@@ -180,7 +172,6 @@ public final class PartitionWatch extends FileNews {
 
     @Override
     public void memory(long bytes, long lasting) {
-        tables.acquire(bytes - tableBytes);
         tableBytes = bytes;
         meters.memory(bytes, lasting);
     }

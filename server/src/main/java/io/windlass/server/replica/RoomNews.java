@@ -14,11 +14,16 @@ final class RoomNews {
     private RoomNews() {}
 
     static void log(int partition, Headroom before, Headroom now) {
+        if (now.isMemoryShort() && !before.isMemoryShort()) {
+            LOG.warn(
+                    "partition {} is short of memory, so the largest holders stop growing: see GET /v1/info",
+                    partition);
+        }
         GroupKind group = GroupKind.having(partition);
         boolean isHigh = group == GroupKind.MONEY || group == GroupKind.METRICS;
         Priority lowest = isHigh ? Priority.HIGH : Priority.NORMAL;
-        Optional<Headroom.Shortage> shortage = now.shortage(lowest, true);
-        if (shortage.equals(before.shortage(lowest, true))) {
+        Optional<Headroom.Shortage> shortage = now.diskShortage(lowest);
+        if (shortage.equals(before.diskShortage(lowest))) {
             return;
         }
         shortage.ifPresentOrElse(

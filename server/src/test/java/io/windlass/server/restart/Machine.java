@@ -50,7 +50,7 @@ public final class Machine implements PartitionObserver {
     private int number = 1;
     private long skewNanos;
     private long readerNanos;
-    private Headroom headroom = Headroom.ample("");
+    private Headroom headroom = Headroom.AMPLE;
     private long mostMemory;
     private long memoryBytes;
     private boolean ready;

@@ -3,12 +3,15 @@ package io.windlass.kernel.endpoint;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -75,5 +78,15 @@ record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Com
     @Override
     public long touchBehind(S state) {
         return edit.touchBehind(state);
+    }
+
+    @Override
+    public Growth growth(S decided) {
+        return edit.growth(decided);
+    }
+
+    @Override
+    public Optional<Holder> holder(S decided) {
+        return edit.holder(decided);
     }
 }

@@ -51,7 +51,7 @@ public interface Feature<S> {
         return AccessRules.of(name());
     }
 
-    /** Its rank when disk or memory run out. */
+    /** Its rank when the disk runs out. */
     default Priority priority() {
         return Priority.NORMAL;
     }

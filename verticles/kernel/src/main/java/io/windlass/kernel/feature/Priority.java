@@ -2,7 +2,7 @@ package io.windlass.kernel.feature;
 
 import io.windlass.kernel.ports.DiskPressure;
 
-/** The order in which features are refused when disk or memory run out, the first to go first. */
+/** The order in which features are refused when the disk runs out, the first to go first. */
 public enum Priority {
     /** Leaves the disk's reserve alone. */
     NORMAL(DiskPressure.NONE),

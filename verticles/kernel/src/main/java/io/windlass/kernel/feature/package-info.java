@@ -21,6 +21,7 @@
  *               SharingFeature        tables that edges and other partitions read
  *               ArchivingFeature      finished rows that leave memory
  *               EvictingFeature       idle rows that go when memory is short
+ *               HoldingFeature        the holders of its memory, such as topics
  *               CommittedViewFeature  rules that read views of committed rows
  *               WaitingFeature        commands that wait for a passing state
  *   log         FastReplayFeature     replay without decoding

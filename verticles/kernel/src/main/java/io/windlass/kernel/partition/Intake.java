@@ -42,7 +42,7 @@ record Intake(
             one.onReply().accept(Reply.of(lasting.get()));
             return;
         }
-        Optional<String> full = room.refusal(hosted, command, phase == Phase.LEADING || phase == Phase.FOLLOWING);
+        Optional<String> full = room.refusal(hosted, command, hasRows(phase));
         if (!(command instanceof RunCommand<S> steps)) {
             admit(feature, one, full, phase);
             return;
@@ -62,7 +62,7 @@ record Intake(
     <S> void submit(Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone, Phase phase) {
         PackedRun<S> run =
                 new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, clock.monotonicNanos());
-        admit(feature, run, room.refusal(feature, packed), phase);
+        admit(feature, run, room.refusal(run.hosted(), packed, places, hasRows(phase)), phase);
     }
 
     private void admit(Feature<?> feature, InboxItem entry, Optional<String> full, Phase phase) {
@@ -75,5 +75,9 @@ record Intake(
         } else {
             inbox.add(entry);
         }
+    }
+
+    private static boolean hasRows(Phase phase) {
+        return phase == Phase.LEADING || phase == Phase.FOLLOWING;
     }
 }

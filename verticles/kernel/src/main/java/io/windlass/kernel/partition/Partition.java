@@ -367,7 +367,7 @@ public final class Partition implements Consensus.Listener {
         builder.chain.expire(before);
         inbox.expire(before);
         inFlight.expire(before);
-        upkeep.sweep();
+        upkeep.sweep(() -> fetching.leave(limits.frameEvents() * 8));
         tick(); // Frees memory that was full while no file of ids could be written.
         sweepLater();
     }

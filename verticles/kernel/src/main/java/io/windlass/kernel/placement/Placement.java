@@ -91,25 +91,6 @@ public record Placement(
         return version > 1;
     }
 
-    /**
-     * The number of replicas of a group among which a node divides its memory: as many as the
-     * fullest node will have, so that all replicas of a partition get the same limit, or more while
-     * it has more.
-     */
-    public int share(String node, List<Integer> group) {
-        List<Assignment> places =
-                group.stream().flatMap(partition -> of(partition).stream()).toList();
-        long most = places.stream().filter(place -> place.names(node)).count();
-        for (String other : nodes.keySet()) {
-            most = Math.max(
-                    most,
-                    places.stream()
-                            .filter(place -> place.target().contains(other))
-                            .count());
-        }
-        return places.size() < group.size() ? group.size() : (int) most;
-    }
-
     /** A copy with another number of replicas. */
     Placement withReplicas(int count) {
         return new Placement(version, cluster, count, nodes, partitions);

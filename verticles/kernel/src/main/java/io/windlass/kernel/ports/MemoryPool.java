@@ -8,14 +8,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 
 /**
- * One part of the node's memory budget, or a share of a part. It counts bytes and allocates none.
- * Bytes of a share also count in its part, so both limits apply. Any thread.
+ * The node's memory budget, a part of it, or a share of a part. It counts bytes and allocates none. Bytes also count in
+ * the parent, so both limits apply. A part's reserve counts there even while it is unused. Any thread.
  */
 public final class MemoryPool {
     private static final int WHOLE_PERCENT = 100;
     private static final double MEGABYTE = 1e6;
 
     private final String name;
+    private final long reserve;
     private final long limit;
     private final Optional<MemoryPool> parent;
     private final Optional<IntUnaryOperator> tenantPercent;
@@ -24,7 +25,7 @@ public final class MemoryPool {
 
     /** Creates a part of which any tenant may take all. */
     public MemoryPool(String name, long limit) {
-        this(name, limit, Optional.empty(), Optional.empty());
+        this(name, 0, limit, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -34,11 +35,17 @@ public final class MemoryPool {
      * @param tenantPercent the share of the limit that a tenant may take
      */
     public MemoryPool(String name, long limit, IntUnaryOperator tenantPercent) {
-        this(name, limit, Optional.empty(), Optional.of(tenantPercent));
+        this(name, 0, limit, Optional.empty(), Optional.of(tenantPercent));
     }
 
-    private MemoryPool(String name, long limit, Optional<MemoryPool> parent, Optional<IntUnaryOperator> tenantPercent) {
+    private MemoryPool(
+            String name,
+            long reserve,
+            long limit,
+            Optional<MemoryPool> parent,
+            Optional<IntUnaryOperator> tenantPercent) {
         this.name = name;
+        this.reserve = reserve;
         this.limit = limit;
         this.parent = parent;
         this.tenantPercent = tenantPercent;
@@ -48,7 +55,13 @@ public final class MemoryPool {
      * Creates a share with a lower limit; the rest stays in reserve for other users of this pool.
      */
     public MemoryPool share(long bytes) {
-        return new MemoryPool(name, bytes, Optional.of(this), tenantPercent);
+        return part(name, 0, bytes);
+    }
+
+    /** Creates a part that always gets {@code reserveBytes}, and up to {@code limitBytes} while this pool has room. */
+    public MemoryPool part(String partName, long reserveBytes, long limitBytes) {
+        acquire(reserveBytes);
+        return new MemoryPool(partName, reserveBytes, limitBytes, Optional.of(this), tenantPercent);
     }
 
     /** The share of a tenant; the same object at each call. */
@@ -64,18 +77,20 @@ public final class MemoryPool {
 
     /** Counts {@code bytes} if they fit; otherwise counts nothing and returns false. */
     public boolean tryAcquire(long bytes) {
-        if (used.addAndGet(bytes) <= limit && (parent.isEmpty() || parent.get().tryAcquire(bytes))) {
+        acquire(bytes);
+        if (free() >= 0) {
             return true;
         }
-        used.addAndGet(-bytes);
+        release(bytes);
         return false;
     }
 
     /** Counts {@code bytes} even beyond the limit, for memory that is in use already. */
     public void acquire(long bytes) {
-        used.addAndGet(bytes);
-        if (parent.isPresent()) {
-            parent.get().acquire(bytes);
+        long now = used.addAndGet(bytes);
+        long beyondReserve = Math.max(now, reserve) - Math.max(now - bytes, reserve);
+        if (beyondReserve != 0 && parent.isPresent()) {
+            parent.get().acquire(beyondReserve);
         }
     }
 
@@ -110,13 +125,29 @@ public final class MemoryPool {
 
     /** The bytes that can still be acquired; negative beyond the limit. */
     public long free() {
-        long own = limit - used.get();
-        return parent.isEmpty() ? own : Math.min(own, parent.get().free());
+        return Math.min(limit - used.get(), freeInParent());
+    }
+
+    /** The same without this pool's own limit. */
+    public long freeInParent() {
+        if (parent.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long unused = reserve - used.get();
+        long shared = parent.get().free();
+        return reserve > 0 && unused >= 0 ? unused + Math.max(0, shared) : shared;
+    }
+
+    public long reserve() {
+        return reserve;
     }
 
     /** The reason for a refusal: the limit that is nearest, and the setting that raises it. */
     public String shortage() {
-        if (parent.isPresent() && parent.get().free() <= limit - used.get()) {
+        if (reserve > 0 && freeInParent() < limit - used.get()) {
+            return "the memory for " + name + " is used up, because the node is full: delete data, or raise the heap";
+        }
+        if (reserve == 0 && parent.isPresent() && freeInParent() <= limit - used.get()) {
             return parent.get().shortage();
         }
         boolean isOfTenant =

@@ -11,12 +11,11 @@ import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.SampledRow;
 import io.windlass.kernel.table.TableSource;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -48,11 +47,6 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     private final int[] wordsByFormat;
     private final boolean hasText;
 
-    /**
-     * Finds the tenants of rows in a cut; empty if rows have none. Set once, by the declaration.
-     */
-    private Optional<Function<Cut, Function<R, Integer>>> tenants;
-
     private RecordTable(String name, RecordKind row, Kind key) {
         this.name = name;
         this.row = row;
@@ -67,9 +61,6 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         RowPlace end = skip(new RowPlace(), Integer.MAX_VALUE);
         this.words = end.count();
         this.hasText = end.hasText();
-        this.tenants = Tenants.exist(row.type())
-                ? Optional.of(cut -> one -> Tenants.of(one).orElseThrow())
-                : Optional.empty();
     }
 
     private RowPlace skip(RowPlace place, int format) {
@@ -138,15 +129,6 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         return new RecordTable<>(name, kind, first);
     }
 
-    /**
-     * Completes the declaration of rows that name no tenant, but the number of a row in {@code
-     * owners} that does. Their memory counts for that tenant.
-     */
-    public <O> RecordTable<K, R> ownedBy(RecordTable<?, O> owners, ToIntFunction<O> number, ToIntFunction<R> owner) {
-        tenants = Optional.of(cut -> Tenants.ofOwners(cut, owners, number).compose(owner::applyAsInt));
-        return this;
-    }
-
     /** This table's rows in {@code source}. */
     public Records<K, R> in(TableSource source) {
         return new Records<>(this, source.rows(this), source.bytes());
@@ -158,21 +140,14 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     @Override
-    public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-        if (tenants.isEmpty()) {
-            return;
-        }
-        Function<R, Integer> tenantOf = tenants.get().apply(cut);
-        cut.forEach(this, one -> {
-            long[] bytes = {(long) words * Long.BYTES + INDEX_BYTES};
-            R decoded = record(one, reference -> {
-                byte[] text = cut.bytes(reference);
-                bytes[0] += text.length;
-                return text;
-            });
-            // Rows whose owner is deleted are on their way out.
-            Optional.ofNullable(tenantOf.apply(decoded)).ifPresent(tenant -> tenantBytes.accept(tenant, bytes[0]));
+    public SampledRow sampled(long[] one, ByteStore texts) {
+        long[] bytes = {0};
+        R decoded = record(one, reference -> {
+            byte[] text = texts.get(reference);
+            bytes[0] += text.length;
+            return text;
         });
+        return new SampledRow(decoded, bytes[0]);
     }
 
     @Override

@@ -1,18 +1,13 @@
 package io.windlass.kernel.record;
 
-import io.windlass.kernel.table.Cut;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 /** Finds the tenant of a record: its first {@code int} named {@code tenant}, at any depth. */
-final class Tenants {
+public final class Tenants {
     /** The getters that lead to the tenant; none if there is no tenant. */
     private static final ClassValue<List<MethodHandle>> PATHS = new ClassValue<>() {
         @Override
@@ -27,19 +22,12 @@ final class Tenants {
         return !PATHS.get(type).isEmpty();
     }
 
-    static OptionalInt of(Object record) {
+    public static OptionalInt of(Object record) {
         Object value = record;
         for (MethodHandle getter : PATHS.get(record.getClass())) {
             value = Handles.call(getter, value);
         }
         return value instanceof Integer tenant ? OptionalInt.of(tenant) : OptionalInt.empty();
-    }
-
-    /** Finds the tenant of a row of {@code owners} by its number; null if there is no such row. */
-    static <O> Function<Integer, Integer> ofOwners(Cut cut, RecordTable<?, O> owners, ToIntFunction<O> number) {
-        Map<Integer, Integer> byNumber = new HashMap<>();
-        owners.forEach(cut, one -> byNumber.put(number.applyAsInt(one), of(one).orElseThrow()));
-        return byNumber::get;
     }
 
     private static List<MethodHandle> path(Class<?> type) {

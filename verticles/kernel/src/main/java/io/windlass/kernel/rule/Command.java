@@ -1,6 +1,9 @@
 package io.windlass.kernel.rule;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -35,11 +38,21 @@ public interface Command<S> {
         return OptionalInt.empty();
     }
 
+    /** Refines {@link #isOpening} by the rows. Asked only while memory is short or tenants have caps. */
+    default Growth growth(S decided) {
+        return isOpening() ? Growth.NEW_ITEM : Growth.CHANGE;
+    }
+
+    /** The holder of the rows that the command adds. Asked like {@link #growth}. */
+    default Optional<Holder> holder(S decided) {
+        return Holder.of(chargedTenant());
+    }
+
     /**
      * Refines {@link #isFreeing()} by the rows. A command that adds rows on its way to freeing
      * others, such as a consumer's first poll, counts as freeing only while there is a reserve.
      *
-     * @param hasReserve whether the tables are below their limit plus the reserve for such commands
+     * @param hasReserve whether its {@link #holder} may add such rows
      */
     default boolean isFreeing(S decided, boolean hasReserve) {
         return isFreeing();

@@ -1,5 +1,6 @@
 package io.windlass.kernel.table;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A table whose rows change: a layer of decided rows lies over the committed ones. */
@@ -92,5 +93,10 @@ final class LayeredTable<R> implements Table<R> {
     @Override
     public long memoryBytes() {
         return committed.memoryBytes();
+    }
+
+    @Override
+    public Optional<Chunks> lastingRows() {
+        return Optional.of(committed.chunks);
     }
 }

@@ -1,7 +1,5 @@
 package io.windlass.kernel.table;
 
-import java.util.function.BiConsumer;
-
 /**
  * The type of a table: its name and the layout of its rows.
  *
@@ -16,9 +14,6 @@ public interface RowType<R> {
      * table.
      */
     int NUMBER_BITS = 52;
-
-    /** The memory of a row in a hash index, on average. */
-    int INDEX_BYTES = 12;
 
     /** The table's name, unique in its partition, lower case with hyphens; never changed. */
     String name();
@@ -93,9 +88,8 @@ public interface RowType<R> {
     /** Reads back what {@link #write} wrote. */
     R read(long[] words, int at);
 
-    /**
-     * Reports the memory of this table's rows in {@code cut} by tenant, with their texts and index
-     * slots. Tables that do not grow with a tenant's data report nothing. Any thread.
-     */
-    default void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {}
+    /** Describes a row for the census of holders. A table whose rows own texts adds their length. */
+    default SampledRow sampled(R row, ByteStore texts) {
+        return new SampledRow(row, 0);
+    }
 }

@@ -1,6 +1,7 @@
 package io.windlass.kernel.table;
 
 import io.windlass.base.check.Invariant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -68,4 +69,9 @@ interface Table<R> {
 
     /** The memory held, in bytes. */
     long memoryBytes();
+
+    /** The storage of the committed rows; empty if they are evicted to files. */
+    default Optional<Chunks> lastingRows() {
+        return Optional.empty();
+    }
 }

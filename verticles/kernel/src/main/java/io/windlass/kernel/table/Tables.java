@@ -117,6 +117,19 @@ public final class Tables {
         return sum;
     }
 
+    /** The same for one table. */
+    public long version(RowType<?> type) {
+        return versions[all.indexOf(named(type))];
+    }
+
+    /** See {@link TableSample#take}. Ageing tables have no sample, since their rows do not last. */
+    public int sample(RowType<?> type, ObjLongConsumer<Object> reader) {
+        Table<?> table = named(type);
+        return table.lastingRows()
+                .map(rows -> TableSample.take(table, rows, committedBytes, reader))
+                .orElse(0);
+    }
+
     /** The types of all tables. Any thread. */
     public List<RowType<?>> types() {
         return all.stream().<RowType<?>>map(Table::type).toList();

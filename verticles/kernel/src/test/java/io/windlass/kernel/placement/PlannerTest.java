@@ -25,8 +25,6 @@ class PlannerTest {
         assertEquals(List.of(6, 6, 6, 6, 6, 6), counts(after, REPLICAS));
         assertEquals(List.of(2, 2, 2, 2, 2, 2), counts(after, 1));
         assertEquals(18, moves(after));
-        assertEquals(12, after.share("n10", numbers(12)));
-        assertEquals(6, arrived(after).share("n10", numbers(12)));
     }
 
     @Test

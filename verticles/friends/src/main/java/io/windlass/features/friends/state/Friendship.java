@@ -3,11 +3,11 @@ package io.windlass.features.friends.state;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
-import io.windlass.kernel.table.Cut;
+import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.SampledRow;
 import java.time.Duration;
-import java.util.function.BiConsumer;
 
 /**
  * Two friends and how they see each other.
@@ -160,12 +160,9 @@ public record Friendship(
         }
 
         @Override
-        public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-            cut.forEach(this, row -> {
-                byte[] ids = cut.bytes(row.pair);
-                long bytes = (long) words() * Long.BYTES + INDEX_BYTES + ids.length;
-                tenantBytes.accept(Pair.read(ids).tenant(), bytes);
-            });
+        public SampledRow sampled(Friendship row, ByteStore texts) {
+            byte[] ids = texts.get(row.pair);
+            return new SampledRow(Pair.read(ids), ids.length);
         }
 
         @Override

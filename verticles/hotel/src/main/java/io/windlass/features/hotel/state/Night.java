@@ -10,8 +10,7 @@ import java.util.Optional;
  * @param taken the held or paid rooms
  */
 public record Night(Id id, int taken, Terms terms) {
-    static final RecordTable<Id, Night> ROWS = RecordTable.of("hotel-nights", Id.class, Night.class)
-            .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
+    static final RecordTable<Id, Night> ROWS = RecordTable.of("hotel-nights", Id.class, Night.class);
 
     /** Names a night by the number of the type of room. */
     public record Id(int roomType, LocalDate date) {}

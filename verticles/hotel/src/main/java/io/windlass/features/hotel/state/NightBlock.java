@@ -21,8 +21,7 @@ import java.util.Optional;
  */
 public record NightBlock(
         Id id, @Property(value = "", max = WORDS) List<Long> words) {
-    static final RecordTable<Id, NightBlock> ROWS = RecordTable.of("hotel-night-blocks", Id.class, NightBlock.class)
-            .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
+    static final RecordTable<Id, NightBlock> ROWS = RecordTable.of("hotel-night-blocks", Id.class, NightBlock.class);
 
     private static final int DAYS = 32;
     private static final int WORDS = DAYS + DAYS / 2;

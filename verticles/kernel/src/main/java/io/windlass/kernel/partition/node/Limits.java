@@ -1,8 +1,10 @@
 package io.windlass.kernel.partition.node;
 
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
+import io.windlass.kernel.ports.memory.PartMemory;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * The bounds of one partition's queues and batches.
@@ -34,41 +36,25 @@ public record Limits(
     /**
      * The parts of the memory budget that a partition draws from.
      *
-     * @param tables the part of its group's tables, with the shares of tenants
+     * @param tables the part of its group's tables; empty for a partition that has {@link State#tableBytes} to itself
      * @param commands the part of all waiting commands
      * @param queuedBytes this partition's limit in that part
-     * @param replicas the number of replicas that share {@code tables} at present, if that changes
+     * @param elsewhere the room for its tables on the nodes of its other replicas; asked for each command
      */
-    public record Budget(MemoryPool tables, MemoryPool commands, long queuedBytes, Optional<IntSupplier> replicas) {
-        /** The parts of a partition whose limit for tables is fixed. */
-        public Budget(MemoryPool tables, MemoryPool commands, long queuedBytes) {
-            this(tables, commands, queuedBytes, Optional.empty());
-        }
-
+    public record Budget(
+            Optional<PartMemory> tables, MemoryPool commands, long queuedBytes, Supplier<FreeMemory> elsewhere) {
         static Budget none() {
             return new Budget(
-                    new MemoryPool("this group", Long.MAX_VALUE),
+                    Optional.empty(),
                     new MemoryPool("commands", Long.MAX_VALUE),
-                    Long.MAX_VALUE);
+                    Long.MAX_VALUE,
+                    () -> FreeMemory.UNLIMITED);
         }
     }
 
     /** Returns a copy that draws from {@code other}. */
     public Limits within(Budget other) {
         return new Limits(inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, other);
-    }
-
-    /** Returns a copy whose tables get one of as many shares as {@code replicas} says. */
-    public Limits sharing(IntSupplier replicas) {
-        return within(new Budget(budget.tables, budget.commands, budget.queuedBytes, Optional.of(replicas)));
-    }
-
-    /** The bounds of the state with the present share of memory. Any thread. */
-    public State stateNow() {
-        long bytes = budget.replicas
-                .map(count -> budget.tables.limit() / count.getAsInt())
-                .orElse(state.tableBytes);
-        return bytes == state.tableBytes ? state : withTables(bytes).state;
     }
 
     /** Returns a copy with another memory limit for the tables. */
@@ -139,8 +125,7 @@ public record Limits(
      *
      * @param snapshotBytes how many bytes of events lie between two snapshots at most
      * @param snapshotEvents how many events lie between two snapshots at most
-     * @param tableBytes the memory limit of the tables; when non-evictable rows use three quarters
-     *     of it, nothing new is opened, and when they use all of it, nothing is written
+     * @param tableBytes the memory limit of the tables
      * @param ids the limits for rows that are kept forever
      * @param keptNanos how long events stay in the log, unless a feature says which it needs;
      *     {@link #FOR_EVER} for a log that is never trimmed
@@ -166,21 +151,6 @@ public record Limits(
         /** Uses the default limits for ids. */
         public State(long snapshotBytes, long snapshotEvents, long tableBytes) {
             this(snapshotBytes, snapshotEvents, tableBytes, Ids.DEFAULT);
-        }
-
-        /** The size of non-evictable rows at which opening commands are refused. */
-        public long openingBytes() {
-            return tableBytes / 4 * 3;
-        }
-
-        /** The memory use above which even recent archived rows are evicted. */
-        public long hotBytes() {
-            return tableBytes / 2;
-        }
-
-        /** The memory that full filters of old ids may take. */
-        public long filterBytes() {
-            return tableBytes / 4;
         }
     }
 

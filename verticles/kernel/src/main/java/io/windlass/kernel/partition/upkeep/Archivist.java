@@ -84,6 +84,11 @@ public final class Archivist {
         return isSealing;
     }
 
+    /** Whether the last attempt to make a file has failed, and the next has not begun. */
+    boolean isStuck() {
+        return isResting;
+    }
+
     /** Whether rows are waiting to be archived, including after a failed attempt. */
     boolean isBehind() {
         return filesDue > 0;

@@ -1,28 +1,33 @@
 package io.windlass.kernel.partition.upkeep;
 
-import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.partition.events.FeatureStates;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.partition.node.PartitionObserver;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.DiskPressure;
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
+import io.windlass.kernel.ports.memory.PartMemory;
+import io.windlass.kernel.ports.memory.SystemMemory;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.Tables;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Admission control: refuses commands when the disk or the memory for tables is full, see {@link
- * Headroom}.
+ * Admission control: counts a partition's tables in the node's memory, and refuses commands by the rules of {@link
+ * SystemMemory} and {@link Headroom}.
  *
  * <pre>
- *   memory of the tables   0 ... a half ............... all of it
- *   ids that files have    stay  | leave, oldest first  | leave before the next command is decided
+ *   free memory           more than the ids take ... less ................. none
+ *   ids that files have   stay                     | leave, oldest first  | leave before the next command is decided
  * </pre>
  */
 public final class SpaceGuard {
@@ -32,23 +37,34 @@ public final class SpaceGuard {
     /** The minimum number of rows that justifies a file. */
     private static final int FILE_ROWS_MIN = 1_024;
 
-    private final Limits all;
-    private final MemoryPool pool;
-    private final TenantShares shares;
-    private final PartitionObserver observer;
-    private Limits.State limits;
-    private Headroom headroom;
-    private long tableBytes;
-    private long lastingBytes;
-    private boolean isMeasured;
+    private static final String NO_FILES = "the memory is full of ids that cannot be written to files: free disk space";
 
-    SpaceGuard(Limits limits, TenantShares shares, PartitionObserver observer) {
-        this.all = limits;
-        this.limits = limits.stateNow();
-        this.pool = limits.budget().tables();
-        this.shares = shares;
+    private final Limits limits;
+    private final Tables tables;
+    private final PartMemory memory;
+    private final Map<String, SystemMemory> systems = new HashMap<>();
+    private final HolderCensus census;
+    private final PartitionObserver observer;
+    private Headroom headroom = Headroom.AMPLE;
+    private long lastingBytes;
+    private long evictableBytes;
+    private boolean isMeasured;
+    private boolean isArchiveStuck;
+    private boolean isUnderPressure;
+    private boolean isClosed;
+
+    SpaceGuard(Limits limits, FeatureStates hosts, Clock clock, PartitionObserver observer) {
+        this.limits = limits;
+        this.tables = hosts.tables();
+        this.memory = limits.budget()
+                .tables()
+                .orElseGet(() -> PartMemory.alone("tables", limits.state().tableBytes()));
+        this.census = new HolderCensus(hosts, memory, clock, observer);
         this.observer = observer;
-        this.headroom = Headroom.ample(pool.name());
+        for (Hosted<?> hosted : hosts.all()) {
+            systems.put(
+                    hosted.feature().name(), memory.of(hosted.feature().access().system()));
+        }
         observer.headroom(headroom);
     }
 
@@ -56,63 +72,97 @@ public final class SpaceGuard {
      * Records the memory use of committed rows.
      *
      * @param changedOnly see {@link Tables#measure}
-     * @param sealing whether an archive file is being written, after which rows can be evicted
+     * @param isStuck whether rows wait for an archive file that is not being written
      */
-    void measure(Tables tables, boolean changedOnly, boolean sealing) {
+    void measure(boolean changedOnly, boolean isStuck) {
+        if (isClosed) {
+            return;
+        }
         isMeasured = true;
-        limits = all.stateNow();
-        tableBytes = tables.measure(changedOnly, observer::rows);
-        lastingBytes = tableBytes - tables.ageing().memoryBytes();
-        observer.memory(tableBytes, lastingBytes);
-        shares.measured(lastingBytes);
-        Headroom.Fill fill = isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
-        note(headroom.hasLogRoom(), headroom.disk(), fill);
+        isArchiveStuck = isStuck;
+        long bytes = tables.measure(changedOnly, observer::rows);
+        long evictable = tables.ageing().memoryBytes();
+        count(bytes - evictable, evictable);
+        observer.memory(bytes, lastingBytes);
+        follow();
+    }
+
+    private void count(long lasting, long evictable) {
+        memory.hold(lasting - lastingBytes);
+        memory.pool().acquire(evictable - evictableBytes);
+        lastingBytes = lasting;
+        evictableBytes = evictable;
+    }
+
+    /** Follows the pool, which other partitions fill and free too. */
+    void sweep() {
+        if (isMeasured && !isClosed) {
+            follow();
+            isUnderPressure = census.hasTenant(this::isUnderPressure);
+        }
+    }
+
+    private void follow() {
+        census.step(lastingBytes);
+        note(headroom.hasLogRoom(), headroom.disk(), memory.isShort(elsewhere()));
+    }
+
+    /** Gives the partition's memory back. */
+    void close() {
+        isClosed = true;
+        census.close();
+        count(0, 0);
     }
 
     /** Records whether the disk has space for further frames. */
     public void onDisk(boolean enough) {
-        note(enough, headroom.disk(), headroom.tables());
+        note(enough, headroom.disk(), headroom.isMemoryShort());
     }
 
     public void onDisk(DiskPressure pressure) {
-        note(headroom.hasLogRoom(), pressure, headroom.tables());
+        note(headroom.hasLogRoom(), pressure, headroom.isMemoryShort());
     }
 
-    private void note(boolean hasLogRoom, DiskPressure disk, Headroom.Fill tables) {
-        Headroom now = new Headroom(pool.name(), hasLogRoom, disk, tables);
+    private void note(boolean hasLogRoom, DiskPressure disk, boolean isMemoryShort) {
+        Headroom now = new Headroom(hasLogRoom, disk, isMemoryShort);
         if (!now.equals(headroom)) {
             headroom = now;
             observer.headroom(now);
         }
     }
 
-    /** Whether the share of memory differs from that of the last measurement. */
-    boolean isResized() {
-        return isMeasured && all.stateNow().tableBytes() != limits.tableBytes();
-    }
-
     /** Whether ids are evicted as soon as they are archived. */
     boolean isTight() {
-        return tableBytes > limits.hotBytes();
-    }
-
-    /** Selects the tenants that have used two thirds of their share, or all if the tables have; empty for none. */
-    public Optional<IntPredicate> shortOfMemory() {
-        return headroom.tables() == Headroom.Fill.LOW ? shares.shortOfMemory() : Optional.of(tenant -> true);
+        return evictableBytes > Math.max(0, memory.freeForCaches());
     }
 
     /** Whether decisions must wait until ids have been evicted. */
     boolean isFull() {
-        return tableBytes >= limits.tableBytes();
+        return evictableBytes > 0 && memory.freeForCaches() <= 0;
     }
 
-    /**
-     * The number of ids per file, chosen so that unarchived ids use at most a quarter of the free
-     * memory.
-     */
+    /** The number of ids per file, chosen so that unarchived ids use at most a quarter of the free memory. */
     int fileRows() {
-        long fitting = (limits.tableBytes() - tableBytes) / (4 * ID_BYTES);
-        return (int) Math.min(limits.ids().sealed(), Math.max(FILE_ROWS_MIN, fitting));
+        long fitting = memory.freeForCaches() / (4 * ID_BYTES);
+        return (int) Math.min(limits.state().ids().sealed(), Math.max(FILE_ROWS_MIN, fitting));
+    }
+
+    /** The memory that filters of old ids may take: a power of two, so that their buffers are reused. Any thread. */
+    long filterBytes() {
+        return Long.highestOneBit(Math.max(memory.free() / 4, memory.limit() / 256));
+    }
+
+    /** Selects the tenants whose idle rows should leave; empty for none. */
+    public Optional<IntPredicate> shortOfMemory() {
+        return isUnderPressure ? Optional.of(this::isUnderPressure) : Optional.empty();
+    }
+
+    private boolean isUnderPressure(int tenant) {
+        return memory.isUnderPressure(tenant, elsewhere());
+    }
+
+    private FreeMemory elsewhere() {
+        return limits.budget().elsewhere().get();
     }
 
     /**
@@ -121,48 +171,52 @@ public final class SpaceGuard {
      * @param hasRows whether the rows may be read
      */
     public <S> Optional<String> refusal(Hosted<S> hosted, Command<S> command, boolean hasRows) {
-        Optional<String> why = refusal(hosted.feature().priority(), command.isOpening(), command::chargedTenant);
-        return why.filter(any -> !headroom.hasLogRoom()
-                || !(hasRows ? isFreeing(command, hosted.decided(), hasReserve(command)) : command.isFreeing()));
+        Optional<String> ofDisk = diskRefusal(hosted);
+        FreeMemory elsewhere = elsewhere();
+        if (!headroom.hasLogRoom() || (ofDisk.isEmpty() && memory.admitsAll(elsewhere))) {
+            return ofDisk;
+        }
+        S state = hosted.decided();
+        SystemMemory system = systems.get(hosted.feature().name());
+        Optional<Holder> holder = ask(hasRows, () -> command.holder(state), Holder.of(command.chargedTenant()));
+        Growth usual = command.isOpening() ? Growth.NEW_ITEM : Growth.CHANGE;
+        Growth growth = ask(hasRows, () -> command.growth(state), usual);
+        Supplier<Boolean> isFreeing = () -> command.isFreeing(state, system.hasReserve(holder, elsewhere));
+        return ofDisk.or(() -> system.refusal(holder, growth, elsewhere))
+                .filter(why -> !ask(hasRows, isFreeing, command.isFreeing()));
     }
 
-    /**
-     * Freeing commands may add rows up to a quarter beyond the limit, and beyond their tenant's
-     * share.
-     */
-    private boolean hasReserve(Command<?> command) {
-        OptionalInt tenant = shares.exist() ? command.chargedTenant() : OptionalInt.empty();
-        return isWithinReserve(lastingBytes, limits.tableBytes())
-                && tenant.stream()
-                        .mapToObj(pool::ofTenant)
-                        .allMatch(share -> isWithinReserve(share.used(), share.limit()));
-    }
-
-    private static boolean isWithinReserve(long bytes, long limit) {
-        return bytes - limit < limit / 4;
-    }
-
-    /** The reason why packed commands cannot be admitted, empty if they can. */
-    public Optional<String> refusal(Feature<?> feature, PackedCommands<?> packed) {
-        return refusal(feature.priority(), false, packed::chargedTenant);
-    }
-
-    /** A tenant beyond its share still moves money, and finishes the payments it has begun. */
-    private Optional<String> refusal(Priority priority, boolean isOpening, Supplier<OptionalInt> tenant) {
-        Optional<String> why = headroom.shortage(priority, isOpening).map(Headroom.Shortage::detail);
-        if (why.isPresent() || !shares.exist() || !(isOpening || priority == Priority.NORMAL)) {
+    /** The reason why the packed commands at {@code places} cannot be admitted, empty if they can. */
+    public <S> Optional<String> refusal(Hosted<S> hosted, PackedCommands<S> packed, int[] places, boolean hasRows) {
+        Optional<String> why = diskRefusal(hosted);
+        FreeMemory elsewhere = elsewhere();
+        if (memory.admitsAll(elsewhere)) {
             return why;
         }
-        OptionalInt charged = tenant.get();
-        return charged.isPresent() ? shares.refusal(charged.getAsInt()) : why;
+        S state = hosted.decided();
+        SystemMemory system = systems.get(hosted.feature().name());
+        for (int i = 0; i < places.length && why.isEmpty(); i++) {
+            int index = places[i];
+            Growth growth = ask(hasRows, () -> packed.growth(state, index), Growth.CHANGE);
+            Optional<Holder> holder =
+                    ask(hasRows && growth != Growth.NONE, () -> packed.holder(state, index), Optional.empty());
+            why = system.refusal(holder, growth, elsewhere);
+        }
+        return why;
     }
 
-    /** See {@link Command#isFreeing(Object, boolean)}. A command that throws frees nothing. */
-    private static <S> boolean isFreeing(Command<S> command, S state, boolean hasReserve) {
+    private Optional<String> diskRefusal(Hosted<?> hosted) {
+        Optional<String> why =
+                headroom.diskShortage(hosted.feature().priority()).map(Headroom.Shortage::detail);
+        return why.isEmpty() && isArchiveStuck && isFull() ? Optional.of(NO_FILES) : why;
+    }
+
+    /** Asks a command that reads rows. If it throws, its decision will too, and report that. */
+    private static <T> T ask(boolean hasRows, Supplier<T> question, T otherwise) {
         try {
-            return command.isFreeing(state, hasReserve);
+            return hasRows ? question.get() : otherwise;
         } catch (RuntimeException | Error e) {
-            return false;
+            return otherwise;
         }
     }
 }

@@ -28,7 +28,6 @@ public final class Upkeep {
 
     private final Tables tables;
     private final Consensus consensus;
-    private final TenantShares shares;
     private final SpaceGuard room;
     private final Archivist archivist;
     private final SnapshotSchedule schedule;
@@ -60,11 +59,9 @@ public final class Upkeep {
         this.tables = hosts.tables();
         this.consensus = consensus;
         Limits.State limits = all.state();
-        this.shares = new TenantShares(world, tables, all, observer);
-        this.room = new SpaceGuard(all, shares, observer);
+        this.room = new SpaceGuard(all, hosts, world.clock(), observer);
         String directory = reader.settings().directory();
-        Archive archive =
-                new Archive(world.disk(), directory, () -> all.stateNow().filterBytes());
+        Archive archive = new Archive(world.disk(), directory, room::filterBytes);
         this.archivist = new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
         this.schedule = new SnapshotSchedule(world, limits, snapshots, observer);
@@ -107,6 +104,7 @@ public final class Upkeep {
     /** The rows may be half changed from now on. */
     public void failed() {
         hasFailed = true;
+        room.close();
     }
 
     /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
@@ -120,7 +118,7 @@ public final class Upkeep {
         schedule.committed(frame);
         archivist.makeFiles(frame.timeNanos());
         hasCommitted = true;
-        room.measure(tables, /* changedOnly= */ true, archivist.isSealing());
+        room.measure(/* changedOnly= */ true, archivist.isStuck());
         compare(frame);
     }
 
@@ -156,7 +154,7 @@ public final class Upkeep {
     /** Records the memory use of committed rows. */
     public void measure() {
         hasCommitted = false;
-        room.measure(tables, /* changedOnly= */ false, archivist.isSealing());
+        room.measure(/* changedOnly= */ false, archivist.isStuck());
     }
 
     /**
@@ -211,16 +209,20 @@ public final class Upkeep {
         }
     }
 
-    /** Runs periodic work. */
-    public void sweep() {
-        if (room.isResized() || hasCommitted) {
+    /** Runs periodic work. An idle partition evicts its ids too, when others need the memory. */
+    public void sweep(Runnable evict) {
+        boolean isTight = room.isTight();
+        if (isTight) {
+            evict.run();
+        }
+        if (isTight || hasCommitted) {
             measure();
         }
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);
         care.sweep();
 
-        shares.sweep();
+        room.sweep();
     }
 
     /** Closes all files. */
@@ -229,7 +231,7 @@ public final class Upkeep {
         thinning.ifPresent(LogThinning::close);
         care.close();
 
-        shares.close();
+        room.close();
 
         archivist.close();
     }

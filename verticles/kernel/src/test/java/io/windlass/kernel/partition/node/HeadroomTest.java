@@ -13,24 +13,14 @@ class HeadroomTest {
     @ParameterizedTest
     @CsvSource({"NONE, ''", "LOW, NORMAL", "HIGH, NORMAL HIGH", "CRITICAL, NORMAL HIGH LEDGER"})
     void theWalletIsTheLastThatTheDiskRefuses(DiskPressure disk, String refused) {
-        Headroom room = new Headroom("money", true, disk, Headroom.Fill.LOW);
+        Headroom room = new Headroom(true, disk, false);
 
-        assertEquals(refused, refused(room, false, "disk"));
+        assertEquals(refused, refused(room, "disk"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"65, '', ''", "67, HIGH, ''", "76, NORMAL HIGH LEDGER, ''", "88, NORMAL HIGH LEDGER, HIGH"})
-    void systemsBesideTheWalletLeaveItMemory(long percent, String opening, String others) {
-        Headroom.Fill fill = Headroom.Fill.of(percent * 1_000, new Limits.State(1, 1, 100_000));
-        Headroom room = new Headroom("money", true, DiskPressure.NONE, fill);
-
-        assertEquals(opening, refused(room, true, "memory"));
-        assertEquals(others, refused(room, false, "memory"));
-    }
-
-    private static String refused(Headroom room, boolean isOpening, String resource) {
+    private static String refused(Headroom room, String resource) {
         return Stream.of(Priority.values())
-                .filter(priority -> room.shortage(priority, isOpening)
+                .filter(priority -> room.diskShortage(priority)
                         .filter(why -> why.resource().equals(resource))
                         .filter(why -> why.detail().contains("the " + resource))
                         .isPresent())

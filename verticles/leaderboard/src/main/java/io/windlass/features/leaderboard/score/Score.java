@@ -1,13 +1,9 @@
 package io.windlass.features.leaderboard.score;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.board.Leaderboard;
-import io.windlass.features.leaderboard.season.Season;
-import io.windlass.kernel.table.Cut;
+import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.RowType;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.BiConsumer;
+import io.windlass.kernel.table.SampledRow;
 
 /**
  * The row of a member of a leaderboard.
@@ -47,9 +43,6 @@ public record Score(
 
     private static final long NEVER = 0;
     private static final long ASCENDING = 1L << 62;
-
-    /** The memory of a member in the ranks. */
-    private static final int RANK_BYTES = 8;
 
     private static final int REFERENCE_BITS = 40;
     private static final long REFERENCE_MASK = (1L << REFERENCE_BITS) - 1;
@@ -105,20 +98,8 @@ public record Score(
         }
 
         @Override
-        public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-            Map<Long, Long> seasonBefore = new HashMap<>();
-            cut.forEach(Season.ROWS, one -> seasonBefore.put(one.number(), (long) one.before()));
-            Map<Long, Integer> tenants = new HashMap<>();
-            cut.forEach(Leaderboard.ROWS, board -> {
-                for (long season = board.season(); season > 0; season = seasonBefore.getOrDefault(season, 0L)) {
-                    tenants.put(season, board.tenant());
-                }
-            });
-            long rowBytes = (long) words() * Long.BYTES + INDEX_BYTES + RANK_BYTES;
-            cut.forEach(
-                    this,
-                    row -> tenantBytes.accept(
-                            tenants.getOrDefault(row.season, 0), rowBytes + cut.bytes(row.userReference).length));
+        public SampledRow sampled(Score row, ByteStore texts) {
+            return new SampledRow(row, texts.get(row.userReference).length);
         }
 
         @Override

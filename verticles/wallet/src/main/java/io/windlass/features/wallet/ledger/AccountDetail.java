@@ -1,12 +1,10 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.kernel.table.Cut;
+import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
-import java.util.PrimitiveIterator;
-import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
+import io.windlass.kernel.table.SampledRow;
 
 /**
  * The fields of an account that only every 64th transfer reads.
@@ -30,7 +28,6 @@ record AccountDetail(
     static final int ID_REFERENCE = 2;
     static final int METADATA_REFERENCE = 3;
     private static final int SKIPS = 5;
-    private static final int NAME_WORDS = 3;
 
     /**
      * Points the lowest {@code levels} skip links at {@code sequence}; the in-place equivalent of
@@ -58,16 +55,9 @@ record AccountDetail(
         /** The row size in words. Rows are indexed by the number in the handle. */
         /** Charges all that an account has: this row, its balances, its name and its texts. */
         @Override
-        public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-            int words = words() + AccountRow.ROWS.words() + NAME_WORDS;
-            IntStream.Builder tenants = IntStream.builder();
-            cut.forEach(AccountRow.ROWS, account -> tenants.add(account.tenant()));
-            PrimitiveIterator.OfInt next = tenants.build().iterator();
-            cut.forEach(this, row -> {
-                long texts = cut.bytes(row.idReference).length;
-                texts += row.metadataReference == 0 ? 0 : cut.bytes(row.metadataReference).length;
-                tenantBytes.accept(next.nextInt(), texts + (long) words * Long.BYTES + INDEX_BYTES);
-            });
+        public SampledRow sampled(AccountDetail row, ByteStore texts) {
+            long metadata = row.metadataReference == 0 ? 0 : texts.get(row.metadataReference).length;
+            return new SampledRow(row, texts.get(row.idReference).length + metadata);
         }
 
         @Override

@@ -32,7 +32,7 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** A table whose rows belong to the topic with the number {@code topic}. */
     public static <K, R extends Record> RecordTable<K, R> table(
             String name, Class<K> key, Class<R> row, ToIntFunction<R> topic) {
-        return RecordTable.of(name, key, row).ownedBy(ROWS, Topic::number, topic);
+        return RecordTable.of(name, key, row);
     }
 
     /** Identifies a topic. */

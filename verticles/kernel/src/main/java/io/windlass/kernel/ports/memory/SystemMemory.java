@@ -1,0 +1,127 @@
+package io.windlass.kernel.ports.memory;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * The holders of one system, and the rule that admits their writes: a holder may grow to eight times the memory that is
+ * still free. So the largest holder stops first, and always leaves room for smaller ones. Switches share their packet
+ * buffers by this rule, which is known as dynamic thresholds.
+ *
+ * <p>Many small holders are bounded as a sum: those of a tenant by 16 times the free memory, and those of the system by
+ * 32 times. A {@link Growth#CHANGE} is admitted up to eight times each bound. Any thread.
+ */
+public final class SystemMemory {
+    static final int HOLDER_FACTOR = 8;
+
+    private static final int TENANT_FACTOR = 16;
+    private static final int SYSTEM_FACTOR = 32;
+    private static final int CHANGE_FACTOR = 8;
+
+    /** A holder below this fraction of its part's limit may always finish its work. */
+    private static final int SMALL_HOLDER = 64;
+
+    private static final double MEGABYTE = 1e6;
+
+    private final String name;
+    private final PartMemory part;
+    private final Map<Holder, Long> holders = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> tenants = new ConcurrentHashMap<>();
+    private final AtomicLong total = new AtomicLong();
+
+    SystemMemory(String name, PartMemory part) {
+        this.name = name;
+        this.part = part;
+    }
+
+    public PartMemory part() {
+        return part;
+    }
+
+    /** Counts lasting bytes in the part and for {@code holder}; negative ones are released. */
+    public void charge(Holder holder, long bytes) {
+        part.hold(bytes);
+        attribute(Optional.of(holder), bytes);
+    }
+
+    /** Names the holder of bytes that the part {@linkplain PartMemory#hold holds} already. */
+    public void attribute(Optional<Holder> holder, long bytes) {
+        total.addAndGet(bytes);
+        if (holder.isPresent() && bytes != 0) {
+            holders.merge(holder.get(), bytes, SystemMemory::sumUnlessZero);
+            tenants.merge(holder.get().tenant(), bytes, SystemMemory::sumUnlessZero);
+            part.attribute(holder.get().tenant(), bytes);
+        }
+    }
+
+    private static Long sumUnlessZero(Long before, Long added) {
+        return before + added == 0 ? null : Long.valueOf(before + added);
+    }
+
+    public long bytesOf(Holder holder) {
+        return holders.getOrDefault(holder, 0L);
+    }
+
+    /** The reason and the remedy if a write is refused. It names no holder of another tenant. */
+    public Optional<String> refusal(Optional<Holder> holder, Growth growth, FreeMemory elsewhere) {
+        if (growth == Growth.NONE) {
+            return part.isOverrun() ? Optional.of(ofSystem(FreeMemory.UNLIMITED)) : Optional.empty();
+        }
+        double free = part.free(elsewhere);
+        double room = growth == Growth.CHANGE ? (free + part.overdraft()) * CHANGE_FACTOR : free;
+        if (holder.isPresent()) {
+            Holder one = holder.get();
+            long ofTenant = tenants.getOrDefault(one.tenant(), 0L);
+            if (bytesOf(one) > Math.max(0, HOLDER_FACTOR * room)) {
+                return Optional.of(ofHolder(one, bytesOf(one), elsewhere));
+            }
+            if (ofTenant > Math.max(0, TENANT_FACTOR * room)) {
+                return Optional.of(ofHolder(Holder.of(one.tenant()), ofTenant, elsewhere));
+            }
+        }
+        return total.get() >= SYSTEM_FACTOR * room
+                ? Optional.of(ofSystem(elsewhere))
+                : holder.flatMap(one -> part.tenantRefusal(one.tenant(), growth));
+    }
+
+    /** Whether {@code holder} may add rows on its way to freeing others, as a poll does. */
+    public boolean hasReserve(Optional<Holder> holder, FreeMemory elsewhere) {
+        double free = part.free(elsewhere);
+        return free > -part.limit() / 8.0
+                && holder.map(this::bytesOf).orElse(0L)
+                        <= Math.max(HOLDER_FACTOR * free, (double) part.limit() / SMALL_HOLDER)
+                && holder.flatMap(one -> part.tenantRefusal(one.tenant(), Growth.CHANGE))
+                        .isEmpty();
+    }
+
+    /** The reason why some holder cannot grow on this node, without its name. */
+    public Optional<String> shortage() {
+        double free = part.free();
+        boolean isRefusing = part.isShort(FreeMemory.UNLIMITED)
+                && (total.get() >= SYSTEM_FACTOR * free
+                        || tenants.values().stream().anyMatch(bytes -> bytes > TENANT_FACTOR * free)
+                        || holders.values().stream().anyMatch(bytes -> bytes > HOLDER_FACTOR * free));
+        return isRefusing ? Optional.of(ofSystem(FreeMemory.UNLIMITED)) : Optional.empty();
+    }
+
+    Stream<Holding> holdings() {
+        return holders.entrySet().stream().map(one -> new Holding(name, one.getKey(), one.getValue()));
+    }
+
+    private String ofHolder(Holder holder, long bytes, FreeMemory elsewhere) {
+        String size = String.format(Locale.ROOT, "%.1f MB", bytes / MEGABYTE);
+        return part.describeShortage(
+                holder.describe() + " cannot grow beyond its " + size + " in " + name,
+                holder.kind().remedy(),
+                elsewhere);
+    }
+
+    private String ofSystem(FreeMemory elsewhere) {
+        return part.describeShortage(
+                "the largest holders in " + name + " cannot grow", "delete data that GET /v1/info lists", elsewhere);
+    }
+}
