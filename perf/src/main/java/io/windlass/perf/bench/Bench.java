@@ -50,7 +50,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             SearchCommand.class,
             PaymentsCommand.class,
             RoomsCommand.class,
-            NightsCommand.class
+            NightsCommand.class,
+            SizesCommand.class
         })
 public final class Bench implements Runnable {
     private Bench() {}
