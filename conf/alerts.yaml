@@ -216,22 +216,20 @@ groups:
           description: "The log of events is kept for ever: give the data directory a larger disk."
 
       - alert: WindlassTableMemoryNearlyFull
-        expr: windlass_table_bytes > 0.6 * windlass_table_limit_bytes
+        expr: windlass_memory_utilization > 0.6
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "The tables of partition {{ $labels.partition }} on {{ $labels.instance }} fill {{ $value | humanize1024 }}B"
-          description: "From two thirds of the limit on, new things are refused. Raise the heap, or the part in memory.parts."
+          summary: "The data of {{ $labels.part }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of the memory that it can get"
+          description: "At 100% the largest holder stops growing; GET /v1/info and the console list the holders. Delete data, raise the heap or the cap, or add nodes and rebalance."
 
       - alert: WindlassPartitionNearlyFull
-        expr: >
-          avg_over_time(windlass_partition_utilization[15m]) > 0.8
-          or avg_over_time(windlass_partition_utilization{resource="memory"}[15m]) > 0.5
+        expr: avg_over_time(windlass_partition_utilization{resource!="memory"}[15m]) > 0.8
         for: 15m
         labels: {severity: ticket}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
-          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance. A split of money needs a third of its memory free."
+          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2

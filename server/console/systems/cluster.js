@@ -4,7 +4,7 @@ import { chart } from '../core/chart.js';
 import { action } from '../core/forms.js';
 import { between, ticks } from '../core/live.js';
 import {
-  badge, bytes, card, columns, counted, figures, html, id, notice, number, sectionHeading, table,
+  badge, bytes, card, columns, counted, empty, figures, html, id, notice, number, sectionHeading, table,
 } from '../core/ui.js';
 
 /** @typedef {import('../core/api.js').Json} Json */
@@ -136,14 +136,23 @@ function loadPage() {
 async function budgetsPage() {
   const { memory, disk } = await get('/v1/info');
   return html`${sectionHeading(cluster)}
-  ${figures({ Heap: bytes(memory.heap_bytes), 'Free disk': bytes(disk.free_bytes),
+  ${figures({ Heap: bytes(memory.heap_bytes), Data: bytes(memory.data_bytes),
+    'Limit for data': bytes(memory.data_limit_bytes), 'Free disk': bytes(disk.free_bytes),
     'Disk reserve': bytes(disk.reserve_bytes) })}
+  ${card('Largest holders of memory', table('Largest holders', [
+    { label: 'Holder', cell: (row) => `${row.kind} ${row.name || row.tenant}` },
+    { label: 'System', cell: (row) => row.system },
+    { label: 'Tenant', cell: (row) => row.tenant },
+    { label: 'Memory', number: true, cell: (row) => bytes(row.bytes) },
+    { label: 'To free it', cell: (row) => row.remedy },
+  ], memory.largest_holders, empty('None to show. Only a key that runs the cluster sees them.')))}
   ${card('Memory budgets of this node', table('Memory budgets', [
     { label: 'Budget', cell: (row) => row.name },
     { label: 'Share used',
       cell: (row) => html`<progress aria-label=${row.name} max=${row.limit_bytes}
         value=${row.used_bytes}></progress>` },
     { label: 'Used', number: true, cell: (row) => bytes(row.used_bytes) },
+    { label: 'Reserve', number: true, cell: (row) => bytes(row.reserve_bytes) },
     { label: 'Limit', number: true, cell: (row) => bytes(row.limit_bytes) },
   ], memory.parts))}`;
 }

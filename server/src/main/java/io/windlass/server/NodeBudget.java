@@ -11,11 +11,14 @@ import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.Holding;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.NodePartitions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,6 +34,8 @@ record NodeBudget(
         List<Feature<?>> features,
         NodePartitions partitions,
         Supplier<Optional<Shortage>> ofSamples) {
+    private static final int HOLDERS_LISTED = 20;
+
     /** Whether the systems that keep files outside the logs may write. */
     static boolean hasDiskRoom(NodePartitions partitions) {
         return diskShortage(partitions, Priority.NORMAL).isEmpty();
@@ -80,12 +85,19 @@ record NodeBudget(
     }
 
     /** Writes the members of {@code GET /v1/info}. */
-    void write(DocumentWriter out) {
+    void write(DocumentWriter out, List<Document> holders) {
         out.texts("systems", config.systems().words());
         out.object("memory", memory -> {
             memory.number("heap_bytes", config.memory().heapBytes());
             memory.number("limit_bytes", config.memory().limit());
             memory.list("parts", pools().stream().map(NodeBudget::part).toList());
+            memory.number(
+                    "data_bytes",
+                    config.memory().data().values().stream()
+                            .mapToLong(PartMemory::used)
+                            .sum());
+            memory.number("data_limit_bytes", config.memory().lasting().limit());
+            memory.list("largest_holders", holders);
         });
         out.object("disk", space -> {
             space.number("free_bytes", disk.freeBytes());
@@ -94,11 +106,32 @@ record NodeBudget(
         out.list("refusing_writes", refused());
     }
 
+    List<Document> largestHolders() {
+        return config.memory().data().values().stream()
+                .flatMap(PartMemory::holdings)
+                .sorted(Comparator.comparingLong(Holding::bytes).reversed())
+                .limit(HOLDERS_LISTED)
+                .map(NodeBudget::holder)
+                .toList();
+    }
+
+    private static Document holder(Holding one) {
+        return out -> {
+            out.text("system", one.system());
+            out.number("tenant", Integer.toUnsignedLong(one.holder().tenant()));
+            out.text("kind", one.holder().kind().word());
+            out.text("name", one.holder().name());
+            out.number("bytes", one.bytes());
+            out.text("remedy", one.holder().kind().remedy());
+        };
+    }
+
     private static Document part(MemoryPool pool) {
         return out -> {
             out.text("name", pool.name());
             out.number("used_bytes", pool.used());
             out.number("limit_bytes", pool.limit());
+            out.number("reserve_bytes", pool.reserve());
         };
     }
 
@@ -119,6 +152,13 @@ record NodeBudget(
                     .tag("part", pool.name())
                     .register(registry);
         }
+        config.memory()
+                .data()
+                .forEach((part, data) -> Gauge.builder("windlass_memory_utilization", data::utilization)
+                        .description(
+                                "Data of a part, as a share of the size at which its largest holder can be refused")
+                        .tag("part", part.word())
+                        .register(registry));
         Gauge.builder("windlass_disk_reserve_bytes", disk::reserveBytes)
                 .description("Free disk space that only money may use")
                 .register(registry);

@@ -80,6 +80,15 @@ final class NodeInfo implements NodeStatus {
 
     @Override
     public Document info() {
+        return info(List.of());
+    }
+
+    @Override
+    public Document infoForOperator() {
+        return info(budget.largestHolders());
+    }
+
+    private Document info(List<Document> holders) {
         List<ReplicaStatus> standings = partitions.standings();
         List<Document> groups =
                 partitions.groups().stream().map(NodeInfo::group).toList();
@@ -95,7 +104,7 @@ final class NodeInfo implements NodeStatus {
             out.list("partitions", standings);
             out.object("limits", limits);
             out.object("usage", this::usage);
-            budget.write(out);
+            budget.write(out, holders);
             tiles.ifPresent(one -> out.object("map_tiles", map -> {
                 map.text("url", one.template());
                 map.text("attribution", one.attribution());

@@ -21,30 +21,57 @@ class MemoryBudgetTest {
 
     @ParameterizedTest
     @ValueSource(longs = {64 << 20, 200 << 20, 512 << 20, 1L << 33, 1L << 40})
-    void thePartsAddUpToFourFifthsOfAnyHeapWithAnySystem(long heap) {
+    void allPartsTogetherTakeAtMostFourFifthsOfAnyHeapWithAnySystem(long heap) {
         for (String systems : List.of("all", "wallet", "queue", "metrics,places", "hotel")) {
-            long limit = budget(heap, Map.of(Setting.SYSTEMS, systems)).limit();
-            assertTrue(limit <= heap * 0.8 && limit > heap * 0.79, systems + ": " + limit);
+            long taken = 0;
+            for (MemoryPool part :
+                    budget(heap, Map.of(Setting.SYSTEMS, systems)).pools().values()) {
+                assertTrue(part.tryAcquire(part.free()));
+                assertFalse(part.tryAcquire(1));
+                taken += part.used();
+            }
+
+            assertEquals(heap / 100 * 80, taken, systems);
         }
     }
 
     @Test
-    void aSystemThatIsOffLeavesItsPartsToTheOthers() {
+    void onePartTakesAllButTheReservesOfTheOthers() {
+        MemoryBudget budget = budget(GIGABYTE, Map.of());
+
+        budget.data(MemoryPart.LIVE).hold(530_000_000);
+
+        assertEquals(0, budget.data(MemoryPart.LIVE).free());
+        assertEquals(80_000_000, budget.data(MemoryPart.MONEY).free());
+        assertEquals(10_000_000, budget.data(MemoryPart.QUEUE).free());
+        assertEquals(20_000_000, budget.pool(MemoryPart.QUERIES).free());
+    }
+
+    @Test
+    void queriesBorrowFreeMemoryAndCauseNoRefusalOfData() {
+        MemoryBudget budget = budget(GIGABYTE, Map.of());
+
+        assertTrue(budget.pool(MemoryPart.QUERIES).tryAcquire(200_000_000));
+
+        assertEquals(600_000_000, budget.data(MemoryPart.MONEY).free());
+        assertEquals(420_000_000, budget.data(MemoryPart.MONEY).freeForCaches());
+    }
+
+    @Test
+    void aSystemThatIsOffLeavesItsReservesToTheOthers() {
         MemoryBudget alone = budget(GIGABYTE, Map.of(Setting.SYSTEMS, "wallet"));
 
-        assertEquals(
-                320_000_000, budget(GIGABYTE, Map.of()).pool(MemoryPart.MONEY).limit());
-        assertEquals(533, alone.pool(MemoryPart.MONEY).limit() / 1_000_000);
+        assertEquals(670_000_000, alone.pool(MemoryPart.MONEY).limit());
         assertEquals(0, alone.pool(MemoryPart.SERIES).limit());
     }
 
     @Test
-    void aNamedPartIsFixedAndTheOthersShrink() {
+    void aNamedPartIsCappedAndLeavesWhatItDoesNotUse() {
         MemoryBudget budget = budget(GIGABYTE, Map.of(Setting.MEMORY_PARTS, "series=50%, live=1"));
 
-        assertEquals(500_000_000, budget.pool(MemoryPart.SERIES).limit());
-        assertEquals(10_000_000, budget.pool(MemoryPart.LIVE).limit());
-        assertEquals(799, budget.limit() / 1_000_000);
+        assertEquals(500_000_000, budget.data(MemoryPart.SERIES).free());
+        assertEquals(10_000_000, budget.data(MemoryPart.LIVE).free());
+        assertEquals(600_000_000, budget.data(MemoryPart.MONEY).free());
     }
 
     @Test
@@ -65,7 +92,9 @@ class MemoryBudgetTest {
 
     @Test
     void aTenantStopsAtItsShareAndAllTenantsAtThePart() {
-        MemoryPool series = budget(GIGABYTE, Map.of(Setting.MEMORY_TENANTS, "7=20%,default=50%"))
+        MemoryPool series = budget(
+                        GIGABYTE,
+                        Map.of(Setting.MEMORY_TENANTS, "7=20%,default=50%", Setting.MEMORY_PARTS, "series=11%"))
                 .pool(MemoryPart.SERIES);
 
         assertTrue(series.ofTenant(7).tryAcquire(22_000_000));
@@ -88,7 +117,7 @@ class MemoryBudgetTest {
                 "MEMORY_PARTS | series=0% | 1 to 100 percent",
                 "MEMORY_PARTS | series=64MB | 1 to 100 percent",
                 "MEMORY_PARTS | live=5%,live=6% | each name once",
-                "MEMORY_PARTS | money=50%,series=30% | at most 70%",
+                "MEMORY_PARTS | queries=50%,requests=30% | at most 70%",
                 "MEMORY_TENANTS | shop=5% | a tenant's number",
                 "SYSTEMS | wallet,kafka | the systems are wallet, payments"
             })

@@ -67,10 +67,12 @@ class BudgetIT {
         KeySecret greedy = KeySecret.draw(new SecureRandom());
         KeySecret hotelier = KeySecret.draw(new SecureRandom());
         KeySecret other = KeySecret.draw(new SecureRandom());
+        KeySecret owner = KeySecret.draw(new SecureRandom());
         Launch launch = Launch.on(data)
                 .with("memory.tables=40000000")
                 .with("memory.tenants=7=1%,9=1%")
-                .with("http.keys=" + line(greedy, 7) + "," + line(other, 8) + "," + line(hotelier, 9));
+                .with("http.keys=" + line(greedy, 7) + "," + line(other, 8) + "," + line(hotelier, 9) + ","
+                        + line(owner, 0));
         try (RunningServer server = launch.startReady()) {
             Client open = server.client();
             Client seven = new Client(open.base(), open.http(), greedy.text());
@@ -81,6 +83,19 @@ class BudgetIT {
             eight.put("/v1/accounts/a0", accountWithMetadata()).expect(201);
             seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t"))
                     .expect(200);
+
+            new Client(open.base(), open.http(), owner.text())
+                    .get("/v1/info")
+                    .has("/memory/largest_holders/0/system", "wallet")
+                    .has("/memory/largest_holders/0/tenant", "7");
+            for (Client stranger : List.of(open, eight)) {
+                assertEquals(
+                        "[]",
+                        stranger.get("/v1/info")
+                                .json()
+                                .at("/memory/largest_holders")
+                                .toString());
+            }
 
             Client nine = new Client(open.base(), open.http(), hotelier.text());
             nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}")

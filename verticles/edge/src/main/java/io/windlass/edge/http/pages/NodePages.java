@@ -4,7 +4,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.windlass.edge.access.Credentials;
 import io.windlass.edge.http.connection.Connections;
+import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.RequestRouter;
@@ -15,6 +17,10 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.Permission;
+import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +53,7 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
         router.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
         add(router, "/health/live", response -> json(response, LIVE));
         router.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
-        add(router, "/v1/info", response -> json(response, status.info()));
+        router.add("GET", "/v1/info", (request, values, startNanos) -> info(request));
         add(router, "/metrics", this::metrics);
         new GuardedPages(status, shared.callers()).addTo(router);
         router.add("GET", "/problems/{code}", new ProblemPages(features));
@@ -55,6 +61,24 @@ public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<
 
     private static void add(RequestRouter router, String path, Consumer<HttpServerResponse> page) {
         router.add("GET", path, (request, values, startNanos) -> page.accept(request.response()));
+    }
+
+    private void info(HttpServerRequest request) {
+        Credentials credentials = Responder.authorization(request);
+        boolean mayBeKnown =
+                shared.callers().isOpen() || credentials.authorization().isPresent();
+        json(request.response(), mayBeKnown && isOperator(request) ? status.infoForOperator() : status.info());
+    }
+
+    /** The gate counts and logs a wrong key, as on every other route. */
+    private boolean isOperator(HttpServerRequest request) {
+        HttpGate.Entry entry = new HttpGate(shared.callers()).identify(request);
+        Principal sender = entry.caller().principal();
+        return entry.refusal().isEmpty()
+                && Permission.of(Grant.CLUSTER, Endpoint.Scope.OPERATE)
+                        .refusal(sender)
+                        .isEmpty()
+                && shared.callers().mayRunCluster(sender);
     }
 
     private void console(HttpServerRequest request, List<String> path) {

@@ -16,6 +16,11 @@ public interface NodeStatus {
     /** The body of {@code GET /v1/info}. */
     Document info();
 
+    /** The same for those who run the cluster, with names from the data of all tenants. */
+    default Document infoForOperator() {
+        return info();
+    }
+
     /**
      * A file of the console, or its page, by the segments of the path below {@code /console/}. May
      * read from the class path, so call it on a worker thread.

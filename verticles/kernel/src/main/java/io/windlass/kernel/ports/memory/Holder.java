@@ -34,6 +34,6 @@ public record Holder(int tenant, Kind kind, String name) {
     }
 
     String describe() {
-        return kind.equals(TENANT) ? "tenant " + tenant : kind.word + " \"" + name + "\"";
+        return kind.equals(TENANT) ? "tenant " + Integer.toUnsignedString(tenant) : kind.word + " \"" + name + "\"";
     }
 }
