@@ -258,7 +258,7 @@ systems: all         # the systems to serve: all, or a list of wallet, payments,
                      # hotels both
 
 memory:              # 80% of the heap is divided into parts; GET /v1/info shows them
-  parts: []          # percent of the heap for some parts, like [series=20%, live=2%]; the others share the rest
+  parts: []          # caps of some parts in percent of the heap, like [series=20%, live=2%]
   tenants: []        # percent of each part that a tenant may take, like [7=20%, default=50%]; unnamed: all
-  tables: 0          # the part money in bytes, and beside it a quarter of that for live, an eighth each for
+  tables: 0          # a cap for money in bytes, and beside it a quarter of that for live, an eighth each for
                      # queue and alerts; 0: as memory.parts says
