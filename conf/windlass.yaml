@@ -257,7 +257,7 @@ systems: all         # the systems to serve: all, or a list of wallet, payments,
                      # places, queue, metrics; the same on all nodes. Payments bring the wallet, and
                      # hotels both
 
-memory:              # 80% of the heap is divided into parts; GET /v1/info shows them
+memory:              # one pool of 80% of the heap; GET /v1/info shows its parts
   parts: []          # caps of some parts in percent of the heap, like [series=20%, live=2%]
   tenants: []        # percent of each part that a tenant may take, like [7=20%, default=50%]; unnamed: all
   tables: 0          # a cap for money in bytes, and beside it a quarter of that for live, an eighth each for

@@ -119,7 +119,9 @@ public final class ProductionCluster implements AutoCloseable {
             begin(node, change);
         }
         // The others would wait in vain for a node that has ended, and their output does not say why.
-        Await.until(() -> running.values().stream().anyMatch(server -> server.isReady() || !server.isAlive()));
+        Await.untilAsserted(() -> assertTrue(
+                running.values().stream().anyMatch(server -> server.isReady() || !server.isAlive()),
+                running.get(1)::stderr));
         running.values().forEach(server -> assertTrue(server.isAlive(), server::stderr));
         running.values().forEach(RunningServer::awaitReady);
     }
