@@ -17,6 +17,10 @@ public final class ShortLived {
     static final boolean IS_ON = Boolean.getBoolean("windlass.shortLived");
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
+
+    /** Each TLS server encrypts its key for a store in memory, which takes that compiler a tenth of a second. */
+    private static final String QUICK_KEY_STORE = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
+
     private static final int SEGMENT_BYTES = 16 << 20;
 
     private ShortLived() {}
@@ -26,7 +30,8 @@ public final class ShortLived {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
         if (IS_ON) {
-            command.add((tool.equals("java") ? "" : "-J") + QUICK_COMPILER);
+            String prefix = tool.equals("java") ? "" : "-J";
+            command.addAll(List.of(prefix + QUICK_COMPILER, prefix + QUICK_KEY_STORE));
         }
         command.addAll(arguments);
         return command;
@@ -42,7 +47,7 @@ public final class ShortLived {
         if (IS_ON) {
             useSmallSegments(environment);
             // Unlike JDK_JAVA_OPTIONS, this variable overrides the scripts' own options.
-            environment.putIfAbsent("_JAVA_OPTIONS", QUICK_COMPILER + " -XX:-AlwaysPreTouch");
+            environment.putIfAbsent("_JAVA_OPTIONS", QUICK_COMPILER + " -XX:-AlwaysPreTouch " + QUICK_KEY_STORE);
         }
     }
 }
