@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Width;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
@@ -14,7 +15,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param format the format to write from now on
  */
 @Message(value = 0x0F02, format = 1)
-public record RaiseFormat(@Width(2) int format) implements RecordCommand<Formats> {
+public record RaiseFormat(@Width(2) int format) implements RecordCommand<Formats>, FreesSpace {
     static final Answer DONE = Answer.done();
 
     @Override

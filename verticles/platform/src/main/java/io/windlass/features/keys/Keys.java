@@ -6,6 +6,8 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.record.archive.GroupIndex;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -20,6 +22,9 @@ final class Keys {
     /** The maximum number of keys of a tenant. */
     static final int COUNT_MAX = 1_000;
 
+    /** The expired keys of a tenant that stay listed. */
+    static final int EXPIRED_KEPT = 100;
+
     /** Stands for all tenants, where a tenant is expected; the owner sees them all. */
     static final long EVERY_TENANT = -1;
 
@@ -27,6 +32,8 @@ final class Keys {
 
     final Records<String, StoredKey> keys;
     private final SortedRecords<StoredKey> index;
+    private final SortedRecords<Tally> byCount;
+    private final GroupIndex<StoredKey> byExpiry;
     private final Records<Integer, Head> heads;
     private final Records<Long, Tally> tallies;
 
@@ -54,8 +61,10 @@ final class Keys {
         this.systems = systems;
         this.keys = StoredKey.ROWS.in(source);
         this.index = keys.sortedBy(key -> 0);
+        this.byExpiry = new GroupIndex<>(keys, key -> Integer.toUnsignedLong(key.tenant()), StoredKey::expiresAtNanos);
         this.heads = Head.ROWS.in(source);
         this.tallies = Tally.ROWS.in(source);
+        this.byCount = tallies.sortedBy(Tally::keys);
     }
 
     /** The tenant whose keys and actions {@code caller} sees. */
@@ -102,6 +111,18 @@ final class Keys {
         List<StoredKey> all = new ArrayList<>(index.between(0, 0, Integer.MAX_VALUE));
         all.sort(Comparator.comparing(StoredKey::keyId));
         return all;
+    }
+
+    /** The committed keys that expired before the last {@link #EXPIRED_KEPT} of their tenant. */
+    List<StoredKey> surplus(Deadlines deadlines) {
+        List<StoredKey> surplus = new ArrayList<>();
+        for (Tally tally : byCount.between(EXPIRED_KEPT + 1, Long.MAX_VALUE, Integer.MAX_VALUE)) {
+            if (deadlines.isDue(byExpiry.end(tally.tenant(), 0, EXPIRED_KEPT + 1))) {
+                List<StoredKey> expired = byExpiry.due(tally.tenant(), deadlines, Integer.MAX_VALUE);
+                surplus.addAll(expired.subList(0, expired.size() - EXPIRED_KEPT));
+            }
+        }
+        return surplus;
     }
 
     KeyRing ring() {

@@ -1,6 +1,7 @@
 package io.windlass.features.keys;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
@@ -11,6 +12,12 @@ import java.util.Optional;
 
 /** The commands of keys and of the audit trail. Numbers 0x0B01 to 0x0B7F, never reused. */
 sealed interface KeysCommand extends RecordCommand<Keys> {
+    /** An operator needs keys to mend a full node. {@link Keys#COUNT_MAX} bounds their memory. */
+    @Override
+    default Growth growth(Keys state) {
+        return Growth.NONE;
+    }
+
     /** Stores a key whose id the node has drawn. */
     @Message(value = 0x0B01, format = 3)
     record CreateKey(StoredKey key) implements KeysCommand {

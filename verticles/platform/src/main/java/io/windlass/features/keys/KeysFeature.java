@@ -10,10 +10,12 @@ import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Priority;
+import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.split.Division;
@@ -23,7 +25,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** API keys on the log, and the audit trail. */
-public final class KeysFeature implements SplittableFeature<Keys>, SharingFeature<Keys>, DocumentedFeature<Keys> {
+public final class KeysFeature
+        implements ScheduledFeature<Keys>, SplittableFeature<Keys>, SharingFeature<Keys>, DocumentedFeature<Keys> {
     private final Supplier<Drawn> keys;
     private final GrantSystems systems;
 
@@ -123,5 +126,12 @@ public final class KeysFeature implements SplittableFeature<Keys>, SharingFeatur
     @Override
     public Division<Keys> division() {
         return new Division<Keys>().inherited(StoredKey.ROWS, Keys.Head.ROWS, Keys.Tally.ROWS);
+    }
+
+    @Override
+    public List<Command<Keys>> due(Keys committed, Deadlines deadlines) {
+        return committed.surplus(deadlines).stream()
+                .<Command<Keys>>map(key -> new KeysCommand.RemoveKey(key.keyId(), Keys.EVERY_TENANT))
+                .toList();
     }
 }

@@ -14,8 +14,10 @@ import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.field.Read;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeysTest {
@@ -110,5 +112,22 @@ class KeysTest {
 
     private String create() {
         return called.call("POST /v1/keys", "name", "grafana", "grants", List.of("metrics:read"));
+    }
+
+    @Test
+    void onlyTheLastExpiredKeysStay() {
+        create();
+        for (int i = 0; i < Keys.EXPIRED_KEPT + 5; i++) {
+            create();
+            called.call("POST /v1/keys/{key_id}/expire", "key_id", "%016x".formatted(drawn));
+            called.pass(Duration.ofSeconds(1));
+        }
+
+        assertEquals(1 + Keys.EXPIRED_KEPT, called.live().decided().keys.count());
+        assertEquals(
+                List.of(1, 7),
+                Stream.of(1, 2, 6, 7)
+                        .filter(id -> called.live().decided().keys.contains("%016x".formatted(id)))
+                        .toList());
     }
 }
