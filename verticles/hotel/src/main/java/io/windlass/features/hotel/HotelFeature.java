@@ -14,6 +14,7 @@ import io.windlass.features.hotel.rules.HotelCommand;
 import io.windlass.features.hotel.rules.HotelEvent;
 import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.hotel.state.HotelDivision;
+import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
@@ -27,12 +28,14 @@ import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.EffectFeature;
+import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.Command;
@@ -43,6 +46,7 @@ import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -50,6 +54,7 @@ import java.util.stream.Stream;
 public final class HotelFeature
         implements ChannelFeature<Hotels>,
                 ArchivingFeature<Hotels>,
+                HoldingFeature<Hotels>,
                 ScheduledFeature<Hotels>,
                 EffectFeature<Hotels>,
                 SplittableFeature<Hotels>,
@@ -189,5 +194,10 @@ public final class HotelFeature
     @Override
     public List<Command<Hotels>> due(Hotels committed, Deadlines deadlines) {
         return DueCommands.of(committed, deadlines);
+    }
+
+    @Override
+    public Optional<Holder> holder(Hotels committed, Object row) {
+        return HotelHolders.ofRow(committed, row);
     }
 }

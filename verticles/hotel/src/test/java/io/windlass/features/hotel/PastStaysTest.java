@@ -11,10 +11,12 @@ import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PastStaysTest {
@@ -119,5 +121,24 @@ class PastStaysTest {
 
     private static long edge(Random random, long max) {
         return List.of(0L, max, random.nextLong(max)).get(random.nextInt(3));
+    }
+
+    @Test
+    void aHotelHoldsItsNightsAndStays() {
+        rate("2027-02-01", "2037-02-01", "120.00");
+        house.pay(house.draft("2027-03-01", "2027-03-02"), "ann");
+        HotelFeature feature = new HotelFeature();
+        Set<String> held = new HashSet<>();
+        for (var table : feature.tables()) {
+            house.live()
+                    .tables()
+                    .sample(
+                            table,
+                            (row, bytes) -> feature.holder(house.committed(), row)
+                                    .ifPresent(holder -> held.add(
+                                            holder.name() + " " + row.getClass().getSimpleName())));
+        }
+        assertEquals(
+                Set.of("h1 Hotel", "h1 RoomType", "h1 NightBlock", "h1 Reservation", "h1 Bill", "h1 Tidings"), held);
     }
 }

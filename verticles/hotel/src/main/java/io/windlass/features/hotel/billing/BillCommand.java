@@ -4,6 +4,7 @@ import io.windlass.features.hotel.rules.Movements;
 import io.windlass.features.hotel.state.Bill;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.HotelDocuments;
+import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Movement;
@@ -15,6 +16,8 @@ import io.windlass.features.hotel.state.Tender;
 import io.windlass.features.payment.state.PaymentOutcome;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Moment;
@@ -45,6 +48,19 @@ public sealed interface BillCommand extends RecordCommand<Hotels>
     @Override
     default boolean isFreeing() {
         return !isOpening();
+    }
+
+    /** A stay that was admitted can be paid and changed after new drafts have stopped. */
+    @Override
+    default Growth growth(Hotels state) {
+        return isOpening() ? Growth.CHANGE : Growth.NONE;
+    }
+
+    @Override
+    default Optional<Holder> holder(Hotels state) {
+        return state.reservations.contains(reservation())
+                ? HotelHolders.of(reservation().hotelId())
+                : Holder.of(chargedTenant());
     }
 
     /** An order of format 3 must have its answer before a bill takes over. */

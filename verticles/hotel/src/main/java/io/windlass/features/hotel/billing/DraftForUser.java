@@ -6,6 +6,7 @@ import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.UnpaidRooms;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
@@ -22,6 +23,11 @@ import java.util.Optional;
  */
 @Message(value = 0x0636, format = 4)
 public record DraftForUser(CommandId id, String user, MakeDraft draft) implements OnceCommand<Hotels>, AddsRows {
+    @Override
+    public Optional<Holder> holder(Hotels state) {
+        return draft.holder(state);
+    }
+
     @Override
     public int tenant() {
         return draft.tenant();

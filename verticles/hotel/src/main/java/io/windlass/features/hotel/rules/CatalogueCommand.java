@@ -1,6 +1,7 @@
 package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.HotelTerms;
 import io.windlass.features.hotel.state.Hotels;
@@ -12,6 +13,8 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.Moment;
@@ -63,6 +66,16 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
             @Property(value = "The taxes and fees, in the order of their lines.", max = Tax.COUNT_MAX)
             List<Tax.Stated> taxes)
             implements CatalogueCommand {
+        @Override
+        public Growth growth(Hotels state) {
+            return Growth.CHANGE;
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return HotelHolders.of(id);
+        }
+
         @Override
         public boolean isOpening() {
             return !taxes.isEmpty();

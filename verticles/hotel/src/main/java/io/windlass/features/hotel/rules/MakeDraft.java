@@ -1,6 +1,7 @@
 package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotel;
+import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.RoomType;
@@ -9,6 +10,7 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.features.hotel.state.Tax;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
@@ -30,6 +32,11 @@ public record MakeDraft(
         @Property(value = "The duration of the hold.", example = "600", min = 1, max = 3_600, defaultValue = "600")
         int holdSeconds)
         implements HotelCommand, AddsRows {
+    @Override
+    public Optional<Holder> holder(Hotels state) {
+        return HotelHolders.of(new Hotel.Id(tenant, stay.hotelId()));
+    }
+
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         return decide(state, moment, Optional.empty());

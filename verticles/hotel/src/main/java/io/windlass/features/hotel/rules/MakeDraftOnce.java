@@ -3,6 +3,7 @@ package io.windlass.features.hotel.rules;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Rejection;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
@@ -19,6 +20,11 @@ import java.util.Optional;
  */
 @Message(value = 0x0606, format = 2)
 public record MakeDraftOnce(CommandId id, MakeDraft draft) implements HotelCommand, OnceCommand<Hotels>, AddsRows {
+    @Override
+    public Optional<Holder> holder(Hotels state) {
+        return draft.holder(state);
+    }
+
     @Override
     public int tenant() {
         return draft.tenant();

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Hotel.PriceStep;
+import io.windlass.features.hotel.state.HotelHolders;
 import io.windlass.features.hotel.state.HotelRejection;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.RoomType;
@@ -13,6 +14,8 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.AddsRows;
@@ -42,6 +45,16 @@ public sealed interface OwnerCommand extends HotelCommand {
     record PutHotel(Hotel.Id id, Hotel.Profile profile, Denomination money, int accountPartition)
             implements OwnerCommand, Edit<Hotels>, AddsRows {
         @Override
+        public Growth growth(Hotels state) {
+            return state.hotels.contains(id) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return HotelHolders.of(id);
+        }
+
+        @Override
         public Optional<Document> edited(Hotels state) {
             return new CatalogueCommand.DeleteHotel(id).edited(state);
         }
@@ -68,6 +81,16 @@ public sealed interface OwnerCommand extends HotelCommand {
     /** Changes a hotel, and keeps the members that its request has left out. */
     @Message(value = 0x060F, format = 3)
     record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand, Edit<Hotels>, AddsRows {
+        @Override
+        public Growth growth(Hotels state) {
+            return put.growth(state);
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return put.holder(state);
+        }
+
         @Override
         public Optional<Document> edited(Hotels state) {
             return put.edited(state);
@@ -96,6 +119,16 @@ public sealed interface OwnerCommand extends HotelCommand {
             String rate)
             implements OwnerCommand, Edit<Hotels>, AddsRows {
         private static final int TYPES_MAX = 200;
+
+        @Override
+        public Growth growth(Hotels state) {
+            return state.roomTypes.contains(id) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return HotelHolders.of(id.hotel());
+        }
 
         @Override
         public Optional<Document> edited(Hotels state) {
@@ -134,6 +167,24 @@ public sealed interface OwnerCommand extends HotelCommand {
 
             @Property(value = "The changes.", min = 1, max = 100)
             List<Change> changes) implements OwnerCommand, AddsRows {
+        private boolean isStored(Change change, Hotels state) {
+            return state.roomTypes
+                    .find(new RoomType.Id(id.tenant(), id.hotelId(), change.roomType()))
+                    .filter(type -> state.nights.hasBlocks(type.number(), change.from(), change.to()))
+                    .isPresent();
+        }
+
+        /** A block has a fixed size, so a full node still changes its rates and stops its sales. */
+        @Override
+        public Growth growth(Hotels state) {
+            return changes.stream().allMatch(change -> isStored(change, state)) ? Growth.NONE : Growth.NEW_ITEM;
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return HotelHolders.of(id);
+        }
+
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Hotel> hotel = state.hotel(id);
@@ -195,6 +246,16 @@ public sealed interface OwnerCommand extends HotelCommand {
             @Property(value = "The price steps; the highest one reached applies.", max = 20)
             List<PriceStep> steps)
             implements OwnerCommand, Edit<Hotels> {
+        @Override
+        public Growth growth(Hotels state) {
+            return Growth.CHANGE;
+        }
+
+        @Override
+        public Optional<Holder> holder(Hotels state) {
+            return HotelHolders.of(id);
+        }
+
         @Override
         public Optional<Document> edited(Hotels state) {
             return state.hotel(id).map(hotel -> new OwnerEvent.Prices(id, hotel.steps()));

@@ -78,6 +78,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Whereabouts whereabouts;
     final Records<Integer, HotelDivision.Departed> departed;
 
+    final SortedRecords<RoomType> typesByNumber;
     private final RecordArchive archive;
     private final Channels channels;
     private final PaymentSettings settings;
@@ -95,6 +96,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.nights = new Nights(source);
         this.reservations = Reservation.ROWS.in(source);
         this.byHotel = roomTypes.sortedBy(RoomType::hotel);
+        this.typesByNumber = roomTypes.sortedBy(RoomType::number);
         this.byEnd = reservations.sortedBy(Hotels::end);
         this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
         this.stays = new Arrivals(reservations, archive);

@@ -56,6 +56,18 @@ public final class Nights {
         return single.contains(id);
     }
 
+    /** Whether the nights from {@code from} to the day before {@code to} all have their blocks. */
+    public boolean hasBlocks(int roomType, LocalDate from, LocalDate to) {
+        for (LocalDate date = from; date.isBefore(to); ) {
+            NightBlock.Id id = NightBlock.Id.of(new Night.Id(roomType, date));
+            if (!blocks.contains(id)) {
+                return false;
+            }
+            date = id.end();
+        }
+        return true;
+    }
+
     /** The nights of a type of room from {@code from} to the day before {@code to}. */
     public List<Night> between(int roomType, LocalDate from, LocalDate to) {
         List<Night> nights = new ArrayList<>();
