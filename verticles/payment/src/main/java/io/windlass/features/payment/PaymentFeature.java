@@ -60,12 +60,14 @@ import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.EffectFeature;
+import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.PageFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.archive.RecordArchive;
@@ -81,6 +83,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -88,6 +91,7 @@ import java.util.stream.Stream;
 public final class PaymentFeature
         implements ChannelFeature<Payments>,
                 ArchivingFeature<Payments>,
+                HoldingFeature<Payments>,
                 ScheduledFeature<Payments>,
                 EffectFeature<Payments>,
                 SplittableFeature<Payments>,
@@ -311,5 +315,10 @@ public final class PaymentFeature
         }
         int restore = incarnation.getAsInt();
         return restore != 0 ? decided.serials.afterRestore(restore, outcome) : outcome;
+    }
+
+    @Override
+    public Optional<Holder> holder(Payments committed, Object row) {
+        return committed.ledger.postingOf(row).map(posting -> Holder.of(posting.tenant()));
     }
 }

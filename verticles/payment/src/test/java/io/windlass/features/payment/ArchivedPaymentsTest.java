@@ -14,6 +14,8 @@ import io.windlass.features.payment.reports.StripeCommand;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.StripeNews;
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Records;
 import java.time.Duration;
@@ -271,5 +273,36 @@ class ArchivedPaymentsTest {
                 archiving.committed().payments.count()
                         + archiving.committed().reconciliations.adjustments.count());
         assertHas(archiving.page("POST /v1/reconciliations", DAY, file), "'mismatches':0");
+    }
+
+    @Test
+    void furtherRoundsOfBusinessLeaveNoMoreRowsInMemory() {
+        // The first two rounds add the balances of the seller's accounts.
+        List<Map<String, Long>> rows =
+                Stream.of("a", "b", "c", "d", "e").map(this::rowsAfterRound).toList();
+        assertEquals(rows.get(1), rows.get(4));
+    }
+
+    private Map<String, Long> rowsAfterRound(String id) {
+        archiving.sell(id, id);
+        archiving.call("POST /v1/orders/{order_id}/delivered", "order_id", id);
+        assertHas(archiving.refund(id, id, id, "1.00"), "SUCCEEDED");
+        assertHas(
+                archiving.call("POST /v1/payouts", "payout_id", id, "seller_id", "s1", "amount", "5.00"), "PROCESSING");
+        for (String event : List.of("dispute_opens", "dispute_won")) {
+            assertHas(
+                    archiving.call("POST /sandbox/payments/{payment_id}/simulate", "payment_id", id, "event", event),
+                    "'payment_id'");
+            rest(archiving);
+        }
+        String file = archiving.page("GET /sandbox/settlements", DAY, "").replace("p-4,30.00", "p-4,31.00");
+        assertHas(archiving.page("POST /v1/reconciliations", DAY, file), "'mismatches':1");
+        rest(archiving);
+        for (var webhook : archiving.pass(Duration.ofMinutes(2))) {
+            archiving.submit(webhook.then().apply(CallResult.of(200, JsonMembers.NONE)));
+        }
+        Map<String, Long> rows = archiving.node.counts();
+        Payments.ARCHIVE.all().forEach(inFiles -> rows.remove(inFiles.name()));
+        return rows;
     }
 }

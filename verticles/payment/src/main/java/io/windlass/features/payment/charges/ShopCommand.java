@@ -15,6 +15,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.AddsRows;
@@ -48,6 +49,12 @@ public sealed interface ShopCommand extends PaymentCommand {
             String secret,
             @Since(2) boolean isStripe)
             implements ShopCommand, AddsRows {
+        /** A repeated request must get its payment, or the shop takes it for refused. */
+        @Override
+        public Growth growth(Payments state) {
+            return state.payments.contains(id) ? Growth.NONE : Growth.NEW_ITEM;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.details.contains(id)
@@ -191,6 +198,11 @@ public sealed interface ShopCommand extends PaymentCommand {
     /** Opens a payment that has descriptions, metadata or a cancel address. */
     @Message(value = 0x071E, version = 2, format = 3)
     record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand, AddsRows {
+
+        @Override
+        public Growth growth(Payments state) {
+            return opening.growth(state);
+        }
 
         @Override
         public int bytes() {

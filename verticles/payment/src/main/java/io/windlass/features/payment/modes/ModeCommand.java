@@ -6,6 +6,7 @@ import io.windlass.features.payment.provider.TenantBooks;
 import io.windlass.features.payment.queries.ProviderView;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.AddsRows;
@@ -64,6 +65,12 @@ public sealed interface ModeCommand extends PaymentCommand {
     /** Sets a tenant's own account at Stripe. */
     @Message(value = 0x0721, format = 3)
     record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret) implements ModeCommand, AddsRows {
+        /** A tenant has one account, and its open payments need a working key. */
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.NONE;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<StripeAccount> before = state.stripe.accounts.find(account.tenant());

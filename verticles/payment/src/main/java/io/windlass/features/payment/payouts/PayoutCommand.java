@@ -12,6 +12,7 @@ import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.AddsRows;
@@ -35,6 +36,12 @@ public sealed interface PayoutCommand extends PaymentCommand {
         private static final Unavailable SORTING = new Unavailable(
                 Unavailable.Reason.STARTING,
                 "the money of another provider or mode is being set apart:" + " send the same request again");
+
+        /** Sellers get their money after new payments have stopped. */
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.CHANGE;
+        }
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -84,6 +91,11 @@ public sealed interface PayoutCommand extends PaymentCommand {
             String sellerId,
             String amount,
             @Since(2) boolean isStripe) implements PayoutCommand, AddsRows {
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.CHANGE;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             if (state.books.isOpen(id.tenant())) {

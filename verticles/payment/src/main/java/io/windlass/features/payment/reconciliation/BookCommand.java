@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.ProviderEntry;
 import io.windlass.features.payment.state.Seller;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
@@ -46,6 +47,12 @@ public sealed interface BookCommand extends PaymentCommand {
      */
     @Message(value = 0x074C, format = 4)
     record AddMismatches(Reconciliation.Id id, long offset, List<Mismatch> found) implements BookCommand, AddsRows {
+        /** It continues an upload that was admitted. */
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.CHANGE;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             boolean isNext = state.reconciliations

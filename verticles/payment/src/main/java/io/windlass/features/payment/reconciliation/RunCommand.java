@@ -5,6 +5,7 @@ import io.windlass.features.payment.settlement.Reconciliation;
 import io.windlass.features.payment.settlement.UtcDay;
 import io.windlass.features.payment.state.PaymentCommand;
 import io.windlass.features.payment.state.Payments;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
@@ -38,6 +39,11 @@ public sealed interface RunCommand extends PaymentCommand {
     /** Starts the nightly run of a day, once. Sent by the node. */
     @Message(value = 0x071A, format = 2)
     record StartNight(int tenant, UtcDay day) implements RunCommand, AddsRows {
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.CHANGE;
+        }
+
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             boolean isCovered = state.reconciliations

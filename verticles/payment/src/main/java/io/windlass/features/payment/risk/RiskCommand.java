@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -23,6 +24,11 @@ public sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
     @Message(value = 0x0716, format = 2)
     record PutRiskRules(RiskRules rules) implements RiskCommand, Edit<Payments>, AddsRows {
+        @Override
+        public Growth growth(Payments state) {
+            return Growth.CHANGE;
+        }
+
         @Override
         public Optional<Document> edited(Payments state) {
             int tenant = rules.tenant();

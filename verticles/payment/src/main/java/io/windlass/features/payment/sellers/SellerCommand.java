@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.AddsRows;
@@ -28,6 +29,11 @@ public sealed interface SellerCommand extends PaymentCommand {
             Denomination money,
             int fee,
             @Since(2) String stripeAccount) implements SellerCommand, Edit<Payments>, AddsRows {
+        @Override
+        public Growth growth(Payments state) {
+            return state.sellers.contains(id) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
         @Override
         public Optional<Document> edited(Payments state) {
             return Seller.find(state, id);
@@ -57,6 +63,11 @@ public sealed interface SellerCommand extends PaymentCommand {
     @Message(value = 0x0723, version = 2, format = 3)
     record ChangeSeller(PutSeller put, boolean keepsFee, boolean keepsAccount)
             implements SellerCommand, Edit<Payments>, AddsRows {
+        @Override
+        public Growth growth(Payments state) {
+            return put.growth(state);
+        }
+
         @Override
         public Optional<Document> edited(Payments state) {
             return Seller.find(state, put.id);

@@ -274,4 +274,12 @@ public final class Ledger {
     private static TransferOrder.Party party(String account, Moment moment) {
         return new TransferOrder.Party(PREFIX + account, moment.partition());
     }
+
+    /** The posting that a row of the ledger's own tables describes. */
+    public Optional<PendingTransfer> postingOf(Object row) {
+        if (row instanceof Explained explained) {
+            return state.postings.find(explained.id());
+        }
+        return row instanceof QuietOrder order ? state.postings.find(order.posting()) : Optional.empty();
+    }
 }

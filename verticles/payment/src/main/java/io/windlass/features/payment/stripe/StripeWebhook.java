@@ -26,8 +26,6 @@ import java.util.stream.Stream;
  * only a payment intent, so on the node's account any tenant may have the payment.
  */
 final class StripeWebhook {
-    private static final int FEEDS_MAX = 100_000;
-
     private final String type;
     private final JsonMembers object;
     private final PaymentSettings settings;
@@ -101,7 +99,7 @@ final class StripeWebhook {
             }
             Stream<StripeFeed.Id> feeds = sender.isPresent()
                     ? Stream.of(ownFeed(sender.get(), account))
-                    : committed.stripe.feedsByTime.between(0, Long.MAX_VALUE, FEEDS_MAX).stream()
+                    : committed.stripe.feedsByTime.between(0, Long.MAX_VALUE, Integer.MAX_VALUE).stream()
                             .map(StripeFeed::id)
                             .filter(id -> id.psp() == ofNode);
             return new Found(
