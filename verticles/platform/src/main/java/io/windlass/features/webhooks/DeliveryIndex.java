@@ -9,23 +9,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * Indexes the committed deliveries per webhook, so that an unresponsive webhook delays no other.
  */
 final class DeliveryIndex implements RecordFollower<Delivery> {
-    /** The maximum number of concurrent deliveries per webhook. */
-    private static final int AT_ONCE = 4;
+    /** The concurrent deliveries of a new or failing webhook. */
+    private static final int AT_ONCE_MIN = 4;
+
+    private static final int AT_ONCE_MAX = 64;
+
+    /** The wider windows share so many requests, which leaves most of the node's to other webhooks. */
+    private static final int AT_ONCE_SHARED = 256;
+
+    /** The finished deliveries that a webhook keeps while memory is short. */
+    private static final int KEPT_MIN = 20;
 
     /** The maximum number of finished deliveries kept per webhook. */
     private static final int KEPT_MAX = 1_000;
 
     private static final long KEPT_NANOS = 7 * 86_400_000_000_000L;
-    private static final int ENTRY_BYTES = 400;
+    private static final int PENDING_BYTES = 400;
+    private static final int ENDED_BYTES = 80;
 
     private final Records<Delivery.Id, Delivery> rows;
     private final Map<Long, Line> lines = new TreeMap<>();
-    private int count;
+    private long bytes;
 
     /** The rows of one webhook: pending ones without their texts by due time, finished ones by id. */
     private record Line(TreeMap<Turn, Delivery> waiting, TreeMap<Long, Integer> ended) {}
@@ -52,7 +65,7 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
         } else {
             line.ended.put(delivery.id().deliveryId(), row);
         }
-        count++;
+        bytes += delivery.isPending() ? PENDING_BYTES : ENDED_BYTES;
     }
 
     @Override
@@ -67,20 +80,67 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
         if (line.waiting.isEmpty() && line.ended.isEmpty()) {
             lines.remove(delivery.webhook());
         }
-        count--;
+        bytes -= delivery.isPending() ? PENDING_BYTES : ENDED_BYTES;
     }
 
     @Override
     public long memoryBytes() {
-        return (long) count * ENTRY_BYTES;
+        return bytes;
     }
 
-    /** Returns the due deliveries, at most {@link #AT_ONCE} per webhook. */
-    List<Delivery> due(Deadlines deadlines) {
-        return lines.values().stream()
-                .flatMap(line -> line.waiting.keySet().stream().limit(AT_ONCE))
+    /** Returns the due deliveries within the window of each webhook. */
+    List<Delivery> due(Deadlines deadlines, Function<Webhook.Id, Tally> tallies) {
+        List<List<Turn>> windows = lines.values().stream()
+                .map(line -> line.waiting.keySet().stream()
+                        .limit(window(line, tallies))
+                        .toList())
+                .toList();
+        long wide = windows.stream().filter(turns -> turns.size() > AT_ONCE_MIN).count();
+        long share = Math.max(AT_ONCE_MIN, AT_ONCE_SHARED / Math.max(1, wide));
+        return windows.stream()
+                .flatMap(turns -> turns.stream().limit(share))
                 .filter(turn -> deadlines.isDue(turn.nanos))
                 .map(turn -> rows.at(turn.row))
+                .toList();
+    }
+
+    /** Each success widens the window by one, and each delivery that waits for a retry narrows it by one. */
+    private long window(Line line, Function<Webhook.Id, Tally> tallies) {
+        if (line.waiting.size() <= AT_ONCE_MIN) {
+            return AT_ONCE_MIN;
+        }
+        Tally tally = tallies.apply(rows.at(line.waiting.firstKey().row).id().webhook());
+        if (tally.failures() > 0) {
+            return AT_ONCE_MIN;
+        }
+        long retried = line.waiting.values().stream()
+                .filter(one -> one.retry().attempts() > 0)
+                .count();
+        return Math.max(AT_ONCE_MIN, Math.min(AT_ONCE_MAX, AT_ONCE_MIN + tally.delivered()) - retried);
+    }
+
+    /** Returns some deliveries of the webhooks whose numbers pass {@code isRemoved}. */
+    List<Delivery> orphans(LongPredicate isRemoved) {
+        return lines.keySet().stream()
+                .filter(isRemoved::test)
+                .map(lines::get)
+                .flatMap(line ->
+                        Stream.concat(line.waiting.keySet().stream().map(Turn::row), line.ended.values().stream()))
+                .limit(KEPT_MAX)
+                .map(rows::at)
+                .toList();
+    }
+
+    /** Returns some of the oldest finished deliveries of tenants that are short of memory. */
+    List<Delivery> evictable(IntPredicate tenants) {
+        return lines.values().stream()
+                .map(Line::ended)
+                .filter(ended -> ended.size() > KEPT_MIN)
+                .filter(ended ->
+                        tenants.test(rows.at(ended.firstEntry().getValue()).id().tenant()))
+                .flatMap(ended -> ended.values().stream().limit(ended.size() - KEPT_MIN))
+                .limit(KEPT_MAX)
+                .map(rows::at)
                 .toList();
     }
 

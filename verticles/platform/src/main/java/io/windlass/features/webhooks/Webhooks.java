@@ -10,6 +10,7 @@ import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,12 @@ public final class Webhooks {
     /** The maximum number of pending deliveries per webhook in format 3; further messages are dropped. */
     static final int WAITING_MAX = 10_000;
 
+    /** The lines of so many removed webhooks leave together. */
+    static final int FORGOTTEN_AT_ONCE = 100;
+
+    /** Names the line with the highest id of all forgotten ones. New lines continue from it. */
+    private static final Webhook.Id FORGOTTEN = new Webhook.Id(0, "");
+
     final Records<Webhook.Id, Webhook> webhooks;
     final Records<Integer, Webhook.Book> books;
     final Records<Delivery.Id, Delivery> deliveries;
@@ -40,7 +47,7 @@ public final class Webhooks {
     private final SortedRecords<Webhook> byNumber;
 
     /**
-     * A webhook's delivery counters. The row outlives the webhook, so ids are never reused.
+     * A webhook's delivery counters. Ids are never reused: see {@link #FORGOTTEN}.
      *
      * @param last the id of the latest delivery
      * @param waiting the number of pending deliveries
@@ -136,7 +143,37 @@ public final class Webhooks {
     }
 
     Line line(Webhook.Id webhook) {
-        return lines.find(webhook).orElseGet(() -> new Line(webhook, 0, 0));
+        return lines.find(webhook).orElseGet(() -> new Line(webhook, lastForgotten(), 0));
+    }
+
+    private long lastForgotten() {
+        return lines.find(FORGOTTEN).map(Line::last).orElse(0L);
+    }
+
+    boolean isForgettable(Webhook.Id id) {
+        return !id.equals(FORGOTTEN)
+                && !webhooks.contains(id)
+                && lines.find(id).filter(line -> line.waiting() == 0).isPresent();
+    }
+
+    /** The next removed webhooks whose committed lines should leave; none while there are few. */
+    List<Webhook.Id> forgettable() {
+        List<Webhook.Id> ids = new ArrayList<>();
+        long count = lines.count() - webhooks.count() > FORGOTTEN_AT_ONCE ? lines.count() : 0;
+        for (int row = 0; row < count && ids.size() < FORGOTTEN_AT_ONCE; row++) {
+            Optional.of(lines.at(row).webhook()).filter(this::isForgettable).ifPresent(ids::add);
+        }
+        return List.copyOf(ids);
+    }
+
+    void forget(Webhook.Id id) {
+        lines.put(new Line(FORGOTTEN, Math.max(lastForgotten(), line(id).last()), 0));
+        lines.removeIfPresent(id);
+    }
+
+    /** Whether no committed webhook has this number. */
+    boolean isRemoved(long number) {
+        return byNumber.between(number, number, 1).isEmpty();
     }
 
     private void count(Delivery delivery, int change) {
@@ -146,7 +183,7 @@ public final class Webhooks {
 
     /** The due deliveries. Those of failing webhooks come last, since the requests in flight are limited. */
     Stream<Delivery> sendable(Deadlines deadlines) {
-        Map<Long, List<Delivery>> byFailures = index.due(deadlines).stream()
+        Map<Long, List<Delivery>> byFailures = index.due(deadlines, this::tally).stream()
                 .filter(one -> !isPaused(one.id().webhook()))
                 .collect(Collectors.groupingBy(
                         one -> tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()));

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
@@ -21,6 +22,12 @@ import java.util.Optional;
 
 /** The commands of webhooks. Numbers 0x0A01 to 0x0A7F, never reused. */
 sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
+    /** Only webhooks and their deliveries stay in memory. An announcement waits in the log. */
+    @Override
+    default Growth growth(Webhooks state) {
+        return Growth.NONE;
+    }
+
     /**
      * Creates a webhook or replaces its subscription.
      *
@@ -29,6 +36,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     @Message(value = 0x0A01, format = 2)
     record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret)
             implements WebhooksCommand, Edit<Webhooks>, AddsRows {
+        @Override
+        public Growth growth(Webhooks state) {
+            return state.webhooks.contains(webhook) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
         @Override
         public Optional<Document> edited(Webhooks state) {
             return WebhooksQuestion.Entry.find(webhook, state);
@@ -233,6 +245,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             List<LogMessage> messages)
             implements WebhooksCommand {
         @Override
+        public Growth growth(Webhooks state) {
+            return messages.isEmpty() ? Growth.NONE : Growth.CHANGE;
+        }
+
+        @Override
         public long touch(Webhooks state) {
             return messages.stream()
                     .mapToLong(one -> one.copy(webhook.tenant()).touch(state))
@@ -280,6 +297,22 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             return state.cursor(webhook).hasStarted()
                     ? Outcome.logged(new WebhooksEvent.CursorRewound(this))
                     : Outcome.answered(FormatFeature.TOO_NEW);
+        }
+    }
+
+    /** Deletes the counters of removed webhooks. Sent by the node. */
+    @Message(value = 0x0A14, format = 5)
+    record ForgetWebhooks(List<Webhook.Id> webhooks) implements WebhooksCommand {
+        @Override
+        public boolean isFreeing() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            return webhooks.stream().allMatch(state::isForgettable)
+                    ? Outcome.logged(new WebhooksEvent.WebhooksForgotten(this))
+                    : Outcome.answered(Answer.done());
         }
     }
 }

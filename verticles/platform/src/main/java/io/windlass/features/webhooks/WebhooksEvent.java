@@ -52,7 +52,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         }
     }
 
-    /** A webhook was removed. Its deliveries are deleted as they become due. */
+    /** A webhook was removed. The node then deletes its deliveries. */
     @Message(value = 0x0A82, format = 2)
     record WebhookRemoved(WebhooksCommand.RemoveWebhook cause) implements WebhooksEvent {
         @Override
@@ -305,6 +305,15 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
                     state.standings.put(state.standing(tally.webhook()).with(true));
                 }
             }
+        }
+    }
+
+    /** The counters of removed webhooks were deleted. */
+    @Message(value = 0x0A9C, format = 5)
+    record WebhooksForgotten(WebhooksCommand.ForgetWebhooks cause) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            cause.webhooks().forEach(state::forget);
         }
     }
 }

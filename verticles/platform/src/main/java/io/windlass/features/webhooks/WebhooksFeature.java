@@ -9,6 +9,7 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.EffectFeature;
+import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SplittableFeature;
@@ -21,13 +22,15 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.IntPredicate;
 
 /** Webhooks and their deliveries. */
 public final class WebhooksFeature
         implements ScheduledFeature<Webhooks>,
+                EvictingFeature<Webhooks>,
                 EffectFeature<Webhooks>,
                 SplittableFeature<Webhooks>,
                 DocumentedFeature<Webhooks> {
@@ -96,14 +99,25 @@ public final class WebhooksFeature
         return List.of(Malformed.FORBIDDEN);
     }
 
-    /** Returns the commands that delete old deliveries and those of removed webhooks. */
+    /** Returns the commands that delete old deliveries and the remains of removed webhooks. */
     @Override
     public List<Command<Webhooks>> due(Webhooks committed, Deadlines deadlines) {
-        return Stream.concat(
-                        committed.index.surplus(deadlines).stream(),
-                        committed.index.due(deadlines).stream()
-                                .filter(delivery ->
-                                        committed.webhookOf(delivery).isEmpty()))
+        List<Command<Webhooks>> due = new ArrayList<>(forget(committed.index.surplus(deadlines)));
+        due.addAll(forget(committed.index.orphans(committed::isRemoved)));
+        List<Webhook.Id> removed = committed.forgettable();
+        if (!removed.isEmpty()) {
+            due.add(new WebhooksCommand.ForgetWebhooks(removed));
+        }
+        return due;
+    }
+
+    @Override
+    public List<Command<Webhooks>> evictions(Webhooks committed, Deadlines deadlines, IntPredicate tenants) {
+        return forget(committed.index.evictable(tenants));
+    }
+
+    private static List<Command<Webhooks>> forget(List<Delivery> deliveries) {
+        return deliveries.stream()
                 .<Command<Webhooks>>map(delivery -> new WebhooksCommand.ForgetDelivery(delivery.id()))
                 .toList();
     }

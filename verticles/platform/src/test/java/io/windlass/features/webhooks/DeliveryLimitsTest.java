@@ -1,0 +1,102 @@
+package io.windlass.features.webhooks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.feature.contract.CalledFeature;
+import io.windlass.kernel.feature.contract.FeatureContract;
+import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Deadlines;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DeliveryLimitsTest {
+    private static final String HOOK = " /v1/webhooks/{webhook_id}";
+    private final WebhooksFeature feature = new WebhooksFeature(() -> 7, Set.of(), Set.of());
+    private final CalledFeature<Webhooks> called = new CalledFeature<>(feature);
+    private final LiveRun<Webhooks> live = called.live();
+    private final Webhooks committed = feature.state(live.tables().committed());
+    private int messages;
+
+    private void put(String id) {
+        called.call("PUT" + HOOK, "webhook_id", id, "url", "http://127.0.0.1:9/", "events", List.of("a"));
+    }
+
+    private void announce(int count) {
+        for (int i = 0; i < count; i++) {
+            live.submit(new WebhooksCommand.Announce(0, CommandId.of("m" + ++messages), "a", "{}"));
+        }
+        live.commitAll();
+        WebhookFeed feed = new WebhookFeed(0);
+        do {
+            CursorsTest.feed(feed, List.of(live), 0);
+        } while (feed.hasMore());
+    }
+
+    /** Answers the requests that are in flight together, and returns their number. */
+    private int answer(int status) {
+        var effects = feature.effects(committed, Deadlines.at(Long.MAX_VALUE - 1));
+        effects.forEach(effect -> live.submit(effect.then().apply(CallResult.of(status, JsonMembers.NONE))));
+        live.commitAll();
+        return effects.size();
+    }
+
+    @Test
+    void theWindowWidensWhileDeliveriesSucceedAndNarrowsAfterFailures() {
+        put("w");
+        announce(400);
+        assertEquals(
+                List.of(4, 8, 16, 32, 64, 64, 4, 4),
+                Stream.of(200, 200, 200, 200, 200, 503, 200, 200)
+                        .map(this::answer)
+                        .toList());
+    }
+
+    @Test
+    void manyBusyWebhooksShareTheWideWindows() {
+        for (int i = 0; i < 16; i++) {
+            put("w" + i);
+        }
+        announce(60);
+        assertEquals(
+                List.of(64, 128, 256, 256),
+                Stream.of(200, 200, 200, 200).map(this::answer).toList());
+    }
+
+    @Test
+    void aTenantThatIsShortOfMemoryLosesOnlyOldFinishedDeliveries() {
+        put("w");
+        announce(40);
+        Stream.of(200, 200, 200).forEach(this::answer);
+        assertEquals(List.of(), feature.evictions(committed, Deadlines.at(0), tenant -> tenant == 1));
+        feature.evictions(committed, Deadlines.at(0), tenant -> tenant == 0).forEach(live::submit);
+        live.commitAll();
+        assertEquals(20 + 12, committed.deliveries.count());
+        assertEquals(12, answer(200));
+    }
+
+    @Test
+    void removedWebhooksLeaveMemoryAndTheirDeliveryIdsNeverComeAgain() {
+        for (int i = 0; i <= Webhooks.FORGOTTEN_AT_ONCE; i++) {
+            put("w" + i);
+            announce(1);
+            answer(i % 2 == 0 ? 200 : 503);
+            called.call("DELETE" + HOOK, "webhook_id", "w" + i);
+            called.pass(Duration.ofMillis(1));
+        }
+        assertEquals(0, committed.deliveries.count());
+        assertEquals(2, committed.lines.count());
+
+        put("w0");
+        announce(1);
+        String list = called.call("GET" + HOOK + "/deliveries", "webhook_id", "w0");
+        assertTrue(list.contains("\"delivery_id\":2,"), list);
+        FeatureContract.checkReplay(feature, live, live.log().size() / 2);
+    }
+}
