@@ -10,12 +10,13 @@ import java.util.function.Supplier;
 
 /** Applies the records of end users to their tokens and JWTs. Any thread. */
 final class EndUsers {
-    /** Beyond this many, all buckets begin anew. */
-    private static final int BUCKETS_MAX = 20_000;
+    /** Unused buckets leave once there are this many, or twice as many as the last sweep has left. */
+    private static final int SWEEP_MIN = 20_000;
 
     private final KeyLog log;
     private final Supplier<Quota> usual;
     private final Map<Bucket, Quota> buckets = new ConcurrentHashMap<>();
+    private volatile int sweepAbove = SWEEP_MIN;
 
     private record Bucket(Id128 user, int rate) {}
 
@@ -59,8 +60,9 @@ final class EndUsers {
         }
 
         private Quota bucket() {
-            if (buckets.size() > BUCKETS_MAX) {
-                buckets.clear();
+            if (buckets.size() > sweepAbove) {
+                buckets.values().removeIf(Quota::isUnused);
+                sweepAbove = Math.max(SWEEP_MIN, 2 * buckets.size());
             }
             int rate = log.users().find(key).map(UserTable.User::rate).orElse(0);
             return buckets.computeIfAbsent(

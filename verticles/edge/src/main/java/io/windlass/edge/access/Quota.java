@@ -25,4 +25,9 @@ public interface Quota {
      * @param count the number of extra permits, at least 0
      */
     void owe(int count);
+
+    /** Whether a new quota would admit no more than this one. */
+    default boolean isUnused() {
+        return true;
+    }
 }

@@ -54,6 +54,11 @@ public final class TokenBucket implements Quota {
         fullAt.updateAndGet(before -> later(before, now) + nanosPerToken * count);
     }
 
+    @Override
+    public boolean isUnused() {
+        return fullAt.get() - nanoClock.getAsLong() <= 0;
+    }
+
     /** Compares by difference, because the clock may overflow. */
     private static long later(long a, long b) {
         return a - b > 0 ? a : b;

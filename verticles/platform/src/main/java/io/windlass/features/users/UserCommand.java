@@ -6,6 +6,7 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.UserRoutes;
 import io.windlass.kernel.endpoint.UserTable;
 import io.windlass.kernel.endpoint.UserTable.User;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
@@ -68,6 +69,12 @@ sealed interface UserCommand extends RecordCommand<Users> {
 
     @Message(value = 0x0D05, format = UserRoutes.FORMAT)
     record SetUserRate(Users.UserKey user, int rate) implements UserCommand {
+        /** A rate slows down a user who fills the node, and the number of rates is bounded. */
+        @Override
+        public Growth growth(Users state) {
+            return Growth.NONE;
+        }
+
         @Override
         public boolean isFreeing() {
             return rate == 0;

@@ -9,8 +9,10 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +27,23 @@ final class Users implements RecordFollower<User> {
     /** Above this many records, the oldest sign-outs are merged into one for their tenant. */
     static final int KEPT = 50_000;
 
+    /** Up to this many records, a sign-out waits for {@link #TOKEN_MILLIS}. Nodes relay the table as a whole. */
+    private static final int COUNT_MAX = 250_000;
+
+    /** The longest life of usual tokens. The merge of an older sign-out ends none of them. */
+    private static final long TOKEN_MILLIS = 86_400_000;
+
     private static final int PARTS = 1_024;
-    private static final int ENTRY_BYTES = 96;
+    private static final int ENTRY_BYTES = 104;
     private static final int MERGED_AT_ONCE = 1_000;
 
     private final Records<Id128, User> rows;
     private final Records<Integer, Counts> counts;
     private final SortedRecords<User> mergeable;
     private final List<Map<Id128, User>> parts = new ArrayList<>(Collections.nCopies(PARTS, Map.of()));
+
+    /** The parts that no published table has, and that may change in place. */
+    private final BitSet unpublished = new BitSet();
 
     /** The one row with the numbers of changes, and of users who have a rate. */
     record Counts(int zero, long changes, int rates) {}
@@ -79,23 +90,35 @@ final class Users implements RecordFollower<User> {
         return mergeable.between(1, Long.MAX_VALUE, (int) Math.max(0, Math.min(MERGED_AT_ONCE, rows.count() - KEPT)));
     }
 
+    /** Those of the {@link #surplus} that leave although memory is free. */
+    List<User> due(Deadlines deadlines) {
+        return surplus().stream()
+                .takeWhile(row -> rows.count() > COUNT_MAX
+                        || deadlines.isDue((row.validSinceMillis() + TOKEN_MILLIS) * NANOS_PER_MILLI))
+                .toList();
+    }
+
     UserTable table() {
+        unpublished.clear();
         return new UserTable(counts().changes, List.copyOf(parts));
     }
 
     @Override
     public void leaves(int row, User user) {
-        copyPart(user).remove(user.key());
+        writablePart(user).remove(user.key());
     }
 
     @Override
     public void enters(int row, User user) {
-        copyPart(user).put(user.key(), user);
+        writablePart(user).put(user.key(), user);
     }
 
-    private Map<Id128, User> copyPart(User user) {
+    private Map<Id128, User> writablePart(User user) {
         int index = Math.floorMod(user.key().low(), PARTS);
-        parts.set(index, new HashMap<>(parts.get(index)));
+        if (!unpublished.get(index)) {
+            parts.set(index, new HashMap<>(parts.get(index)));
+            unpublished.set(index);
+        }
         return parts.get(index);
     }
 

@@ -5,6 +5,7 @@ import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
@@ -18,10 +19,15 @@ import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** The records of end users, and their export and erasure. */
 public final class UsersFeature
-        implements ScheduledFeature<Users>, SplittableFeature<Users>, SharingFeature<Users>, UserDataFeature<Users> {
+        implements ScheduledFeature<Users>,
+                EvictingFeature<Users>,
+                SplittableFeature<Users>,
+                SharingFeature<Users>,
+                UserDataFeature<Users> {
     @Override
     public String name() {
         return "users";
@@ -75,7 +81,15 @@ public final class UsersFeature
 
     @Override
     public List<Command<Users>> due(Users committed, Deadlines deadlines) {
+        return committed.due(deadlines).stream()
+                .<Command<Users>>map(UserCommand.MergeSignOut::new)
+                .toList();
+    }
+
+    @Override
+    public List<Command<Users>> evictions(Users committed, Deadlines deadlines, IntPredicate tenants) {
         return committed.surplus().stream()
+                .filter(row -> tenants.test(row.tenant()))
                 .<Command<Users>>map(UserCommand.MergeSignOut::new)
                 .toList();
     }

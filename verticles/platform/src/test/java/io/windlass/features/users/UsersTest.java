@@ -8,13 +8,17 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.UserTable;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LiveRun;
+import io.windlass.kernel.rule.Deadlines;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UsersTest {
-    private final LiveRun<Users> live = new LiveRun<>(new UsersFeature());
+    private final UsersFeature feature = new UsersFeature();
+    private final LiveRun<Users> live = new LiveRun<>(feature);
+    private final Users committed = feature.state(live.tables().committed());
 
     @Test
     void eventsInLogsAreReadAsTheyWere() throws IOException {
@@ -22,7 +26,7 @@ class UsersTest {
     }
 
     @Test
-    void theOldestSignOutLeavesMemoryAndThenHoldsForItsTenant() {
+    void theOldestSignOutLeavesMemoryAfterADayAndThenHoldsForItsTenant() {
         Users.UserKey first = Users.UserKey.of(1, "first");
         live.submit(new UserCommand.SignOut(first));
         live.commitAll();
@@ -33,7 +37,12 @@ class UsersTest {
             live.commitAll();
         }
 
-        live.pass(1);
+        live.pass(Duration.ofHours(23).toNanos());
+        live.commitAll();
+        assertEquals(before.find(first.hash()), ((UserTable) live.shared()).find(first.hash()));
+        assertEquals(
+                1, feature.evictions(committed, Deadlines.at(0), tenant -> true).size());
+        live.pass(Duration.ofHours(1).toNanos());
         live.commitAll();
 
         UserTable after = (UserTable) live.shared();
