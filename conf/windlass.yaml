@@ -19,9 +19,10 @@ http:
     certificate: "" # the certificate chain of all client ports, a PEM file that is reloaded without a
                     # restart; empty: no TLS
     key: ""         # the private key of the certificate, a PEM file
-  connections: 10000   # maximum open connections, fewer if ulimit -n is low; further ones are closed
+  connections: 0    # maximum open connections; further ones are closed. 0: what the heap and ulimit -n allow
   address:
-    connections: 5000  # maximum open connections from one client address
+    connections: 0  # maximum open connections from one client address; 0: half of all, or 5000
+                    # if http.connections is below 10000
   idle:
     seconds: 75     # idle and keep-alive timeout. Keep it above that of your load balancer (often
                     # 60 s; 600 s on Google Cloud, so set 620), or it sends requests into closing

@@ -132,14 +132,14 @@ public final class Main {
 
     private static void warnOfFewFiles(Settings settings, NodeConfig config) {
         int connections = config.http().settings().sizes().connections();
-        if (connections == config.memory().connections() && connections < settings.count(Setting.HTTP_CONNECTIONS)) {
+        if (connections == config.memory().connections() && connections < HttpConfig.connections(settings)) {
             LOG.info("takes {} connections: more need a larger heap, or http.connections", connections);
-        } else if (connections < settings.count(Setting.HTTP_CONNECTIONS)) {
+        } else if (connections < HttpConfig.connections(settings)) {
             LOG.warn(
                     "takes {} connections instead of http.connections={}: the process may open only"
                             + " {} files. Raise that with ulimit -n, or LimitNOFILE of systemd",
                     connections,
-                    settings.text(Setting.HTTP_CONNECTIONS),
+                    HttpConfig.connections(settings),
                     FileLimit.max());
         }
     }

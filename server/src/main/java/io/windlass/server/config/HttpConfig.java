@@ -30,6 +30,9 @@ import java.util.regex.Pattern;
  * @param burst the maximum burst size
  */
 public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int burst) {
+    /** The connections that a node asks for at least, unless the settings name a number. */
+    static final int USUAL_CONNECTIONS = 10_000;
+
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1");
     private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[a-z0-9._:\\[\\]-]+");
     private static final int MIB = 1 << 20;
@@ -141,15 +144,18 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
     }
 
     /** The connection limit that the settings ask for. */
-    static int connections(Settings settings) {
-        return settings.number(Setting.HTTP_CONNECTIONS, 1, MIB);
+    public static int connections(Settings settings) {
+        int named = settings.number(Setting.HTTP_CONNECTIONS, 0, MIB);
+        return named == 0 ? USUAL_CONNECTIONS : named;
     }
 
     /** If open files or memory lower the connection limit, the per-address limit scales with it. */
     private static HttpSizes sizes(Settings settings, MemoryBudget memory) {
-        int wanted = connections(settings);
-        int ofAddress = settings.number(Setting.HTTP_ADDRESS_CONNECTIONS, 1, MIB);
-        int connections = FileLimit.connections(Math.min(wanted, memory.connections()), FileLimit.max());
+        int fitting = FileLimit.connections(memory.connections(), FileLimit.max());
+        int wanted = Math.max(connections(settings), settings.isDefault(Setting.HTTP_CONNECTIONS) ? fitting : 0);
+        int named = settings.number(Setting.HTTP_ADDRESS_CONNECTIONS, 0, MIB);
+        int ofAddress = named == 0 ? Math.max(USUAL_CONNECTIONS, wanted) / 2 : named;
+        int connections = Math.min(wanted, fitting);
         long part = Math.max(1, (long) ofAddress * connections / wanted);
         return new HttpSizes(
                 settings.number(Setting.HTTP_BODY_BYTES, 1_024, MIB),

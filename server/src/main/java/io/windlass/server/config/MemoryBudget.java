@@ -118,8 +118,8 @@ public record MemoryBudget(
             long bodies = settings.number(Setting.HTTP_BODIES_BYTES, REQUESTS_MIN, Integer.MAX_VALUE);
             bytes.putIfAbsent(MemoryPart.REQUESTS, bodies);
         }
-        if (!settings.isDefault(Setting.HTTP_CONNECTIONS)) {
-            long connections = HttpConfig.connections(settings);
+        long connections = HttpConfig.connections(settings);
+        if (connections != HttpConfig.USUAL_CONNECTIONS) {
             bytes.putIfAbsent(MemoryPart.CONNECTIONS, connections * OpenConnections.BYTES_EACH);
         }
     }
