@@ -100,7 +100,7 @@ class BudgetIT {
             Client nine = new Client(open.base(), open.http(), hotelier.text());
             nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}")
                     .expect(201);
-            untilRefused(n -> openNights(nine, "t" + Math.min(n, 50)));
+            untilRefused(n -> openNights(nine, "t" + Math.min(n, 199)));
 
             seven.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             untilRefused(n -> seven.post("/v1/leaderboards/chess/scores/batch", scores(n)));
@@ -145,7 +145,7 @@ class BudgetIT {
         assertTrue(refusal.body().contains("this tenant's share"), refusal.body());
     }
 
-    /** Two years of a room type. Fifty types alone stay far below a share, their nights do not. */
+    /** Two years of a room type. The types alone stay below a share, their nights do not. */
     private static Got openNights(Client http, String type) {
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
         http.put("/v1/hotels/h/room-types/" + type, room);
