@@ -20,6 +20,25 @@ asks_for_text() {
     return 1
 }
 
+# heap_option JAVA: the option that gives a node 40% of the first 2 GiB of its machine or container, and
+# 65% of the rest. The remainder is for code, threads, direct buffers and the page cache. The user's own
+# percentage is repeated, since the command line overrides these variables; -Xmx wins in any case.
+heap_option() {
+    local own="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" small=$((2 << 30)) percent=40 flags
+    local probe=(-XX:MaxRAMPercentage=100 -XX:+UseSerialGC -Xms8m -XX:+PrintFlagsFinal)
+    if [[ $own =~ .*-XX:MaxRAMPercentage=([0-9.]+) ]]; then
+        percent=${BASH_REMATCH[1]}
+    else
+        [[ ! $own =~ .*(-XX:MaxRAM=[0-9]+[a-zA-Z]?) ]] || probe+=("${BASH_REMATCH[1]}")
+        # The JVM knows the limits of containers. It runs without the user's agents and heap sizes.
+        flags=$(unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS && "$1" "${probe[@]}" -version 2>&1) || true
+        if [[ $flags =~ \ MaxHeapSize\ +=\ ([0-9]+) ]] && ((BASH_REMATCH[1] > small)); then
+            percent=$((65 - (65 - 40) * small / BASH_REMATCH[1]))
+        fi
+    fi
+    echo "-XX:MaxRAMPercentage=$percent"
+}
+
 # launch JAVA MAJOR ROOT CLASS_PATH ARCHIVE ARGUMENT...: becomes the JVM of a verb. The class path and
 # the archive of classes are relative to ROOT, which has the directory conf.
 launch() {
@@ -39,7 +58,7 @@ launch() {
             cd "$root" || exit
             # JDK 25 calls it an error that the archive does not know --add-opens, and uses it all the same.
             [[ ! -e $archive ]] || options+=(-XX:SharedArchiveFile="$archive" -Xlog:cds=off)
-            exec "$java" "${options[@]}" @conf/jvm-node.options -Dwindlass.caller="$caller" \
+            exec "$java" "${options[@]}" "$(heap_option "$java")" @conf/jvm-node.options -Dwindlass.caller="$caller" \
                 -cp "$class_path" io.windlass.server.Main "$@"
         fi
         set -- serve "$@"

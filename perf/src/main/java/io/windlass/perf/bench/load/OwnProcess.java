@@ -14,6 +14,9 @@ public record OwnProcess(ServerProcess process, Path logFile) implements AutoClo
     /** The options file that this JVM was started with; set by the script. */
     private static final String OPTIONS = "windlass.options";
 
+    /** The option for the default heap of a node on this machine; set by the script. */
+    private static final String HEAP = "windlass.heap";
+
     /**
      * Starts a node with its data under {@code directory} and waits until it is ready.
      *
@@ -27,6 +30,7 @@ public record OwnProcess(ServerProcess process, Path logFile) implements AutoClo
         Stream.concat(own.stream(), Stream.of(settings))
                 .forEach(setting -> arguments.addAll(List.of("--set", setting)));
         List<String> all = new ArrayList<>(options("jvm-node.options"));
+        Optional.ofNullable(System.getProperty(HEAP)).ifPresent(all::add);
         all.addAll(options);
         return start(directory.resolve("node.log"), all, "io.windlass.server.Main", arguments);
     }

@@ -8,15 +8,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.client.Await;
 import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.Program;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node under the conditions of a container. */
 class ContainerIT {
@@ -64,5 +72,28 @@ class ContainerIT {
             VerbRun status = VerbRun.of("status", "--json", "--target", "127.0.0.1:" + http);
             assertFalse(status.refused(3, "is not ready").json().getBoolean("ready"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:MaxRAM=512m, 205",
+        "-XX:MaxRAM=2g, 819",
+        "-XX:MaxRAM=24g, 15483",
+        "-XX:MaxRAM=24g -XX:MaxRAMPercentage=12.5, 3072",
+        "-XX:MaxRAM=24g -Xmx300m, 300"
+    })
+    void theHeapFollowsTheMachineUnlessTheUserSetsIt(String options, double mebibytes) throws IOException {
+        ProcessBuilder run =
+                new ProcessBuilder(Project.root().resolve("scripts/run").toString());
+        run.environment().put("BUILT_TARGET", Program.target());
+        run.environment().put("JDK_JAVA_OPTIONS", options + " -Xms8m -XX:+PrintFlagsFinal");
+        run.command().addAll(List.of("--set", "unknown=1"));
+
+        String output = new String(
+                run.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        Matcher heap = Pattern.compile(" MaxHeapSize += (\\d+)").matcher(output);
+        assertTrue(heap.find(), output);
+        assertEquals(mebibytes, Double.parseDouble(heap.group(1)) / (1 << 20), mebibytes / 100);
     }
 }
