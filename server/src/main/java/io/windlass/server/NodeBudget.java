@@ -11,6 +11,7 @@ import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
 import io.windlass.kernel.ports.memory.Holding;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.server.config.MemoryPart;
@@ -18,6 +19,7 @@ import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.NodePartitions;
+import io.windlass.server.replica.ReplicaStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -79,9 +81,20 @@ record NodeBudget(
     private Optional<Shortage> memoryShortage(Feature<?> feature) {
         return config.groups()
                 .named(feature.group())
-                .map(group -> config.memory().data(MemoryPart.tablesOf(group.kind())))
-                .flatMap(part -> part.of(feature.access().system()).shortage())
+                .flatMap(group -> config.memory()
+                        .data(MemoryPart.tablesOf(group.kind()))
+                        .of(feature.access().system())
+                        .shortage(elsewhere(group)))
                 .map(why -> new Shortage(Shortage.MEMORY, why));
+    }
+
+    /** The least room that other nodes have for the partitions of a group with a replica here. */
+    private FreeMemory elsewhere(PartitionGroup group) {
+        return partitions.standings().stream()
+                .map(ReplicaStatus::partition)
+                .filter(group.numbers()::contains)
+                .map(partitions.placement().memory()::elsewhere)
+                .reduce(FreeMemory.UNLIMITED, FreeMemory::least);
     }
 
     /** Writes the members of {@code GET /v1/info}. */

@@ -162,7 +162,9 @@ public final class ClusterVerbs extends Subcommand {
     @Command(name = "remove", description = "Takes a node out of the cluster, running or lost.")
     void remove(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--force", description = "even if fewer nodes than peers.replicas are left")
+            @Option(
+                            names = "--force",
+                            description = "even if fewer nodes than peers.replicas are left, or they lack memory")
                     boolean isForced,
             @Mixin TargetOptions target,
             @Mixin MoveOptions options)

@@ -10,6 +10,7 @@ import io.windlass.edge.resp.RespSettings;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.placement.ClusterMemory;
 import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -18,6 +19,7 @@ import io.windlass.server.settings.Settings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The settings of one node.
@@ -178,9 +180,21 @@ public record NodeConfig(
     }
 
     /** A replica of {@code partition} on this node. */
-    public PartitionSettings replica(PartitionSettings partition, ReplicaPlacement placement) {
+    public PartitionSettings replica(
+            PartitionSettings partition, ReplicaPlacement placement, Supplier<ClusterMemory> room) {
+        Integer number = partition.number(); // Boxed once, since every command asks.
+        Limits.Budget own = partition.limits().budget();
+        Limits.Budget shared = new Limits.Budget(
+                own.tables(),
+                own.commands(),
+                own.queuedBytes(),
+                () -> room.get().elsewhere(number),
+                () -> room.get().overrun(number));
         return new PartitionSettings(
-                partition.group(), partition.features(), partition.raft().placed(placement), partition.limits());
+                partition.group(),
+                partition.features(),
+                partition.raft().placed(placement),
+                partition.limits().within(shared));
     }
 
     /** An empty Redis is filled from the log, so it needs all scores. */

@@ -19,6 +19,7 @@ import io.windlass.kernel.placement.Planner;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.replica.HostedPartition;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -64,10 +65,25 @@ public record ClusterAdmin(
                     : Future.succeededFuture(obstacle.get().answer());
         }
         return Vertx.currentContext()
-                .executeBlocking(() -> moves(isDryRun, view.moves(Planner.rebalance(view, replicas))), false)
-                .compose(answer -> isDryRun
+                .executeBlocking(() -> plan(view, replicas, isDryRun), false)
+                .compose(answer -> isDryRun || answer instanceof Unavailable
                         ? Future.succeededFuture(answer)
                         : edit(now -> Planner.rebalance(now, replicas), () -> answer));
+    }
+
+    private Answer plan(ClusterView view, int replicas, boolean isDryRun) {
+        Placement wanted = Planner.rebalance(view, replicas);
+        return lackOfMemory(wanted, "or remove that node").orElseGet(() -> moves(isDryRun, view.moves(wanted)));
+    }
+
+    private Optional<Answer> lackOfMemory(Placement wanted, String remedy) {
+        return partitions
+                .placement()
+                .memory()
+                .obstacle(wanted)
+                .map(why -> new Unavailable(
+                        Reason.STORAGE_FULL,
+                        why + ": raise its heap or its cap in memory.parts, delete data, " + remedy));
     }
 
     @Override
@@ -98,7 +114,12 @@ public record ClusterAdmin(
                             + " replicas: add a node first, or send force=true");
         }
         Function<ClusterView, Placement> removal = now -> Planner.remove(now.placement(), node, now::isUsable);
-        List<Move> moves = view().moves(removal.apply(view()));
+        Placement wanted = removal.apply(view());
+        Optional<Answer> refusal = lackOfMemory(wanted, "add a node first, or send force=true");
+        if (refusal.isPresent() && !isForced) {
+            return Future.succeededFuture(refusal.get());
+        }
+        List<Move> moves = view().moves(wanted);
         Supplier<Answer> answer = () -> {
             ClusterState state = now();
             List<String> numbers = state.numbers().stream()

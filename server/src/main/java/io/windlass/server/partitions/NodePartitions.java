@@ -234,7 +234,7 @@ public final class NodePartitions {
             return;
         }
         PartitionGroup group = config.groups().having(number).orElseThrow();
-        HostedPartition replica = maker.of(partition.verticle(), seat, threads);
+        HostedPartition replica = maker.of(partition.verticle(), seat, threads, placement::memory);
         replica.watch().whenBack(() -> maker.align(group));
         forks.inheritances().passTo(partition.verticle());
         partition
@@ -382,6 +382,11 @@ public final class NodePartitions {
         @Override
         public void start(int partition, ReplicaPlacement seat) {
             context.runOnContext(nothing -> NodePartitions.this.start(partition, seat));
+        }
+
+        @Override
+        public Stream<HostedPartition> replicas() {
+            return NodePartitions.this.replicas();
         }
 
         @Override

@@ -6,15 +6,18 @@ import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.edge.node.hosting.NodeResources;
+import io.windlass.kernel.placement.ClusterMemory;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.PartitionFiles;
+import io.windlass.server.replica.HostedPartition;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Runs the node's {@link PlacementAgent} on a thread of its own, which may wait for the disk. */
 public final class NodePlacement {
@@ -31,6 +34,8 @@ public final class NodePlacement {
         void start(int partition, ReplicaPlacement placement);
 
         void changed(ClusterView view);
+
+        Stream<HostedPartition> replicas();
     }
 
     /** A placement that has not started. */
@@ -42,6 +47,11 @@ public final class NodePlacement {
     /** The cluster as this node sees it. Any thread. */
     public ClusterView view() {
         return agent.map(PlacementAgent::view).orElse(ClusterView.EMPTY);
+    }
+
+    /** The room that the nodes have for each partition. Any thread; allocates nothing. */
+    public ClusterMemory memory() {
+        return agent.isPresent() ? agent().memory() : ClusterMemory.UNKNOWN;
     }
 
     /** Lets moves here wait until {@code test} accepts their partition. Call before the start. */

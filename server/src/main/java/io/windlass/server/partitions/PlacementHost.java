@@ -2,8 +2,10 @@ package io.windlass.server.partitions;
 
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.placement.NodeMemory;
 import io.windlass.kernel.placement.ReplicaHost;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
+import io.windlass.server.replica.HostedPartition;
 import io.windlass.server.replica.PartitionFailure;
 import java.util.List;
 import java.util.Optional;
@@ -88,5 +90,12 @@ final class PlacementHost implements ReplicaHost {
     @Override
     public String cluster() {
         return peers.map(PeerNetwork::ownData).orElse("");
+    }
+
+    @Override
+    public NodeMemory memory() {
+        return MemoryReport.of(
+                maker.config().memory(),
+                partitions.replicas().map(HostedPartition::watch).toList());
     }
 }

@@ -14,6 +14,7 @@ import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.placement.ClusterMemory;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.server.config.GroupKind;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -74,14 +76,18 @@ public record Replicas(
     }
 
     /** A replica that has not been deployed. */
-    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, ReplicaThreads threads) {
+    HostedPartition of(
+            PartitionVerticle partition,
+            ReplicaPlacement placement,
+            ReplicaThreads threads,
+            Supplier<ClusterMemory> room) {
         int number = partition.settings().number();
         PeerConfig peers = config.peers();
         PartitionMeters meters =
                 new PartitionMeters(registry, number, partition.settings().features());
-        PartitionSettings settings = config.replica(partition.settings(), placement);
+        PartitionSettings settings = config.replica(partition.settings(), placement, room);
         PartMemory memory = settings.limits().budget().tables().orElseThrow();
-        meters.watchSpace(memory::free);
+        meters.watchSpace(() -> memory.free(room.get().elsewhere(number)));
         meters.watchUtilization(memory::utilization, disk.budget()::usedShare);
         return new HostedPartition(
                 vertx,

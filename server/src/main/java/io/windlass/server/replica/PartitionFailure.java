@@ -3,6 +3,7 @@ package io.windlass.server.replica;
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.ports.StoredFileException;
+import io.windlass.kernel.ports.memory.HeapTooSmallException;
 import io.windlass.kernel.scrub.CorruptFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,6 +54,9 @@ public record PartitionFailure(Throwable cause) {
 
     /** The cause in plain words, with the advice for an operator if there is any. */
     public String words() {
+        if (cause instanceof HeapTooSmallException) {
+            return cause.getMessage();
+        }
         if (cause instanceof DamagedLogException damaged) {
             return damaged.getMessage();
         }

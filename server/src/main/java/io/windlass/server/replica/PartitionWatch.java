@@ -42,6 +42,7 @@ public final class PartitionWatch extends FileNews {
     private volatile Optional<Throwable> damage = Optional.empty();
     private volatile boolean awaitsRepair;
     private volatile long tableBytes;
+    private volatile long lastingBytes;
     private volatile Headroom headroom;
 
     public PartitionWatch(String node, int partition, NodeService service, PartitionMeters meters) {
@@ -97,6 +98,11 @@ public final class PartitionWatch extends FileNews {
     /** The memory that the partition's tables hold, in bytes. Any thread. */
     public long tableBytes() {
         return tableBytes;
+    }
+
+    /** The same without the rows that can be evicted to files. */
+    public long lastingBytes() {
+        return lastingBytes;
     }
 
     /** The room that the partition has left. Any thread. */
@@ -173,6 +179,7 @@ public final class PartitionWatch extends FileNews {
     @Override
     public void memory(long bytes, long lasting) {
         tableBytes = bytes;
+        lastingBytes = lasting;
         meters.memory(bytes, lasting);
     }
 
@@ -322,6 +329,7 @@ public final class PartitionWatch extends FileNews {
     /** Quarantines a diverged replica for inspection; any other failure restarts the partition. */
     @Override
     public void failed(Throwable cause) {
+        memory(0, 0);
         boolean isDamaged = damage.filter(cause::equals).isPresent();
         damage = Optional.empty();
         if (cause instanceof ReplicaRemovedException) {

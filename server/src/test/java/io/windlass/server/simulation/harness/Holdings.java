@@ -3,6 +3,7 @@ package io.windlass.server.simulation.harness;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.placement.NodeMemory;
 import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.placement.ReplicaHost;
@@ -183,6 +184,11 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
     @Override
     public int format() {
         return Placement.FORMAT;
+    }
+
+    @Override
+    public NodeMemory memory() {
+        return NodeMemory.UNLIMITED;
     }
 
     @Override

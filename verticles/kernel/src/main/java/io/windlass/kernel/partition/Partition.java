@@ -128,6 +128,7 @@ public final class Partition implements Consensus.Listener {
     /** Decides queued commands while more frames may be in flight. */
     public void tick() {
         guarded(() -> {
+            upkeep.room().requireHeap();
             while (phase == Phase.LEADING
                     && isDivided()
                     && upkeep.hasRoom(fetching::leaveAll)

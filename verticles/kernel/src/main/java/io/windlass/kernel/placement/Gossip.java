@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * The messages between agents. Any of them may be lost, and is sent again.
  *
  * <pre>
- *   1 | report      to all, after a change and twice a second
+ *   1 | report      to all, after a change and twice a second; the node's memory follows it, except from 0.4.0
  *   2               to a node that has reported a newer placement, which answers
  *   3 | placement   a committed one
  *   4 | placement   a proposal, to the leader of the placement
@@ -34,6 +34,7 @@ final class Gossip {
     private final Clock clock;
     private final Receiver receiver;
     private final SortedMap<String, NodeReport> reports = new TreeMap<>();
+    private final SortedMap<String, NodeMemory> memories = new TreeMap<>();
     private long reportedNanos;
     private long fetchedNanos;
 
@@ -58,12 +59,15 @@ final class Gossip {
     }
 
     /** Sends this node's report if that is due; returns the reports of the nodes that are up. */
-    SortedMap<String, NodeReport> exchange(NodeReport own) {
+    SortedMap<String, NodeReport> exchange(NodeReport own, NodeMemory memory) {
+        memories.keySet().retainAll(own.settings().nodes());
+        memories.put(settings.node(), memory);
         long now = clock.monotonicNanos();
         if (!own.equals(reports.put(settings.node(), own)) || now - reportedNanos >= REPEAT_NANOS) {
             reportedNanos = now;
             Sink sink = new Sink(256).u8(REPORT);
             own.write(sink);
+            memory.write(sink);
             List<byte[]> message = List.of(sink.toBytes());
             sendToAll(message);
         }
@@ -75,6 +79,11 @@ final class Gossip {
             }
         }
         return new TreeMap<>(reports);
+    }
+
+    /** The memory that each node has reported last, even if it is down now. */
+    Map<String, NodeMemory> memories() {
+        return memories;
     }
 
     void propose(String leader, Placement next) {
@@ -101,6 +110,11 @@ final class Gossip {
         switch (source.u8()) {
             case REPORT -> {
                 NodeReport report = NodeReport.read(source);
+                if (source.remaining() > 0) {
+                    memories.put(node, NodeMemory.read(source));
+                } else {
+                    memories.remove(node);
+                }
                 if (!report.equals(reports.put(node, report))) {
                     receiver.changed();
                 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The state of one node, as it tells the others. Later versions may append fields.
+ * The state of one node, as it tells the others. Later versions may append fields after the {@link NodeMemory}.
  *
  * @param settings its settings
  * @param format the event format that it writes

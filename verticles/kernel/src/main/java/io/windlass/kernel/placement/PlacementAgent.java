@@ -51,6 +51,7 @@ public final class PlacementAgent {
     private boolean isRunning;
     private boolean isAwake;
     private volatile ClusterView view = ClusterView.EMPTY;
+    private volatile ClusterMemory memory = ClusterMemory.UNKNOWN;
 
     /**
      * @param world the ports of the placement's Raft group; the agent runs on its partition loop
@@ -98,6 +99,11 @@ public final class PlacementAgent {
     /** The newest view. */
     public ClusterView view() {
         return view;
+    }
+
+    /** The newest room of the nodes. */
+    public ClusterMemory memory() {
+        return memory;
     }
 
     /** Serves partitions from now on, and has those placed that do not exist yet. */
@@ -184,12 +190,13 @@ public final class PlacementAgent {
         if (!isRunning) {
             return;
         }
-        SortedMap<String, NodeReport> reports = gossip.exchange(report());
+        SortedMap<String, NodeReport> reports = gossip.exchange(report(), host.memory());
         if (placement.version() != view.placement().version() || !reports.equals(view.reports())) {
             view = new ClusterView(placement, reports);
             seats.forEach((partition, seat) -> seat.follow(view, partition, settings.bytesPerSecond()));
             host.changed(view);
         }
+        memory = memory.following(settings.node(), view, gossip.memories());
         startReplicas();
         if (edits.isEmpty()
                 && view.isCurrent()

@@ -32,4 +32,7 @@ public interface ReplicaHost {
 
     /** The id of the cluster whose data the node has; empty if none is known. */
     String cluster();
+
+    /** Its budget, and the size of each replica. */
+    NodeMemory memory();
 }

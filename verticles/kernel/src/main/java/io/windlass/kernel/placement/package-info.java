@@ -5,6 +5,7 @@
  *   PlacementAgent, on every node
  *     Gossip         sends the node's NodeReport to all, and fetches a newer Placement
  *     ClusterView    the newest placement and the reports of the connected nodes
+ *     ClusterMemory  the room for each partition, from a MemoryForecast of the nodes' NodeMemory
  *     Seat           one replica: tells its Raft member the wanted nodes, and hears whom it leads
  *     Edits          changes that this node asks for; Planner and Leaders compute them
  *     PlacementLog   the Raft group of the placement; its leader takes the Steps

@@ -40,9 +40,20 @@ public record Limits(
      * @param commands the part of all waiting commands
      * @param queuedBytes this partition's limit in that part
      * @param elsewhere the room for its tables on the nodes of its other replicas; asked for each command
+     * @param overrun the reason why its replica must stop before the heap runs out; asked after each frame
      */
     public record Budget(
-            Optional<PartMemory> tables, MemoryPool commands, long queuedBytes, Supplier<FreeMemory> elsewhere) {
+            Optional<PartMemory> tables,
+            MemoryPool commands,
+            long queuedBytes,
+            Supplier<FreeMemory> elsewhere,
+            Supplier<Optional<String>> overrun) {
+        /** The budget of a replica that never stops for memory. */
+        public Budget(
+                Optional<PartMemory> tables, MemoryPool commands, long queuedBytes, Supplier<FreeMemory> elsewhere) {
+            this(tables, commands, queuedBytes, elsewhere, Optional::empty);
+        }
+
         static Budget none() {
             return new Budget(
                     Optional.empty(),

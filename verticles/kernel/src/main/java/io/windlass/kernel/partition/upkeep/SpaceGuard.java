@@ -10,6 +10,7 @@ import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.memory.FreeMemory;
 import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.HeapTooSmallException;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.ports.memory.SystemMemory;
@@ -159,6 +160,19 @@ public final class SpaceGuard {
 
     private boolean isUnderPressure(int tenant) {
         return memory.isUnderPressure(tenant, elsewhere());
+    }
+
+    Optional<HeapTooSmallException> overrun() {
+        return limits.budget().overrun().get().map(HeapTooSmallException::new);
+    }
+
+    /** Fails if the heap cannot hold the replica. One that still loads its snapshot is left alone. */
+    public void requireHeap() {
+        if (isMeasured && !isClosed) {
+            overrun().ifPresent(cause -> {
+                throw cause;
+            });
+        }
     }
 
     private FreeMemory elsewhere() {

@@ -109,7 +109,7 @@ public final class Upkeep {
 
     /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
     public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
-        schedule.restore(incoming, parent, tables, then, onError);
+        room.overrun().ifPresentOrElse(onError, () -> schedule.restore(incoming, parent, tables, then, onError));
         parent = Optional.empty();
     }
 

@@ -8,4 +8,9 @@ package io.windlass.kernel.ports.memory;
 public record FreeMemory(String node, long bytes) {
     /** No other node limits the data. */
     public static final FreeMemory UNLIMITED = new FreeMemory("", Long.MAX_VALUE);
+
+    /** The one with fewer bytes. */
+    public FreeMemory least(FreeMemory other) {
+        return other.bytes < bytes ? other : this;
+    }
 }

@@ -65,7 +65,8 @@ public final class PartMemory {
         return lasting.free();
     }
 
-    long free(FreeMemory elsewhere) {
+    /** The lasting bytes that still fit on this node and on the others. */
+    public long free(FreeMemory elsewhere) {
         return Math.min(free(), elsewhere.bytes());
     }
 
@@ -133,9 +134,12 @@ public final class PartMemory {
     }
 
     String describeShortage(String effect, String remedy, FreeMemory elsewhere) {
-        String place = elsewhere.bytes() < free() ? " on node " + elsewhere.node() : "";
+        if (elsewhere.bytes() < free()) {
+            return "the memory for " + pool.name() + " is nearly full on node " + elsewhere.node() + ", so " + effect
+                    + ": " + remedy + ", or raise that node's heap or its cap in memory.parts";
+        }
         boolean isCapped = limit() - used() < lasting.freeInParent();
-        return "the memory for " + pool.name() + " is nearly full" + place + ", so " + effect + ": " + remedy
+        return "the memory for " + pool.name() + " is nearly full, so " + effect + ": " + remedy
                 + (isCapped ? ", or raise the cap in memory.parts or memory.tables" : ", or raise the heap");
     }
 }

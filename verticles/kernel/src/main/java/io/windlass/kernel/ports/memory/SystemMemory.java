@@ -100,12 +100,17 @@ public final class SystemMemory {
 
     /** The reason why some holder cannot grow on this node, without its name. */
     public Optional<String> shortage() {
-        double free = part.free();
-        boolean isRefusing = part.isShort(FreeMemory.UNLIMITED)
+        return shortage(FreeMemory.UNLIMITED);
+    }
+
+    /** The same for data that other nodes must store too. */
+    public Optional<String> shortage(FreeMemory elsewhere) {
+        double free = part.free(elsewhere);
+        boolean isRefusing = part.isShort(elsewhere)
                 && (total.get() >= SYSTEM_FACTOR * free
                         || tenants.values().stream().anyMatch(bytes -> bytes > TENANT_FACTOR * free)
                         || holders.values().stream().anyMatch(bytes -> bytes > HOLDER_FACTOR * free));
-        return isRefusing ? Optional.of(ofSystem(FreeMemory.UNLIMITED)) : Optional.empty();
+        return isRefusing ? Optional.of(ofSystem(elsewhere)) : Optional.empty();
     }
 
     Stream<Holding> holdings() {
