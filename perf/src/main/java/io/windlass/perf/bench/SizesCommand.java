@@ -10,13 +10,13 @@ import io.windlass.perf.bench.load.Scratch;
 import io.windlass.perf.bench.load.Script;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
-import io.windlass.perf.bench.sizes.Accounts;
 import io.windlass.perf.bench.sizes.ActiveSeries;
-import io.windlass.perf.bench.sizes.Businesses;
 import io.windlass.perf.bench.sizes.Dataset;
-import io.windlass.perf.bench.sizes.DeadLetters;
 import io.windlass.perf.bench.sizes.DelayedMessages;
-import io.windlass.perf.bench.sizes.Players;
+import io.windlass.perf.bench.sizes.FailedJobs;
+import io.windlass.perf.bench.sizes.ListedBusinesses;
+import io.windlass.perf.bench.sizes.OpenAccounts;
+import io.windlass.perf.bench.sizes.RankedPlayers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -68,12 +68,12 @@ final class SizesCommand implements Runnable {
 
     private static Dataset dataset(String name) {
         return switch (name) {
-            case "accounts" -> new Accounts();
-            case "players" -> new Players();
-            case "businesses" -> new Businesses();
+            case "accounts" -> new OpenAccounts();
+            case "players" -> new RankedPlayers();
+            case "businesses" -> new ListedBusinesses();
             case "series" -> new ActiveSeries();
             case "delayed" -> new DelayedMessages();
-            case "dead-letters" -> new DeadLetters();
+            case "dead-letters" -> new FailedJobs();
             default -> throw new BenchException("there is no dataset " + name + ": see --help");
         };
     }

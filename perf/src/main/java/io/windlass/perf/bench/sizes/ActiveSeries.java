@@ -39,7 +39,7 @@ public final class ActiveSeries implements Dataset {
 
     @Override
     public Buffer request(int item) {
-        return Requests.get("/api/v1/query?query=" + metric(item) + "%7Bseries=%22s" + item + "%22%7D");
+        return FillRequests.get("/api/v1/query?query=" + metric(item) + "%7Bseries=%22s" + item + "%22%7D");
     }
 
     private static String metric(int item) {

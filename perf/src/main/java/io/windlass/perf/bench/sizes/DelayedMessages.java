@@ -19,7 +19,7 @@ public final class DelayedMessages implements Dataset {
     public void add(Subject node, int from, int to) {
         node.send("PUT", TOPIC, "{}");
         Instant due = Instant.now().plus(Duration.ofDays(7));
-        Requests.postBatches(
+        FillRequests.postBatches(
                 node,
                 TOPIC + "/messages",
                 "messages",

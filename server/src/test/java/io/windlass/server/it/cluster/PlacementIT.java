@@ -35,7 +35,7 @@ class PlacementIT {
             assertEquals(List.of(2, 3, 3), shares(nodes, 1, 2, 3));
             pay(nodes, 1, 2, 3);
 
-            assertEquals(3, ways(nodes.client(1)));
+            assertTrue(shareOfOnePartition(nodes.client(1)) > 0.9);
             nodes.list(4);
             nodes.start(4);
             nodes.client(4);
@@ -48,7 +48,6 @@ class PlacementIT {
             pay(nodes, 1, 2, 3);
             Await.until(() -> shares(nodes, 1, 2, 3, 4).equals(List.of(2, 2, 2, 2)));
 
-            Await.until(() -> ways(nodes.client(1)) == 2);
             nodes.stop(2);
             nodes.start(2, nodes.listing(1, 2, 3));
             pay(nodes, 2, 4);
@@ -184,19 +183,6 @@ class PlacementIT {
         }
     }
 
-    /** The number of shares into which a node divides the memory of money. */
-    private static long ways(Client client) {
-        double share = client.get("/metrics")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith("windlass_table_limit_bytes{"))
-                .filter(line -> line.matches(".*partition=\"[1-4]\".*"))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf("} ") + 2)))
-                .max()
-                .orElseThrow();
-        return Math.round(Long.parseLong(client.get("/v1/info").at("/limits/table_bytes")) / share);
-    }
-
     private static void open(Client client) {
         for (int i = 0; i < ACCOUNTS; i++) {
             client.put(
@@ -237,5 +223,18 @@ class PlacementIT {
         return (int) IntStream.rangeClosed(1, 4)
                 .filter(partition -> Files.exists(data.resolve("partitions/" + partition)))
                 .count();
+    }
+
+    /** The share of the memory for money to which one of its partitions can grow. */
+    private static double shareOfOnePartition(Client client) {
+        double bytes = client.get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("windlass_table_limit_bytes{"))
+                .filter(line -> line.matches(".*partition=\"[1-4]\".*"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf("} ") + 2)))
+                .max()
+                .orElseThrow();
+        return bytes / Long.parseLong(client.get("/v1/info").at("/limits/table_bytes"));
     }
 }

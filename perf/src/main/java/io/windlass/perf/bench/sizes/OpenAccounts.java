@@ -9,7 +9,7 @@ import io.windlass.perf.bench.load.Subject;
 import java.util.UUID;
 
 /** Accounts without metadata. The request is a transfer from the first one. */
-public final class Accounts implements Dataset {
+public final class OpenAccounts implements Dataset {
     private static final int CONNECTIONS = 256;
     private static final int IN_FLIGHT = 4;
 
@@ -27,7 +27,7 @@ public final class Accounts implements Dataset {
 
     @Override
     public long count(Subject node) {
-        return Requests.rows(node, "accounts");
+        return FillRequests.rows(node, "accounts");
     }
 
     @Override

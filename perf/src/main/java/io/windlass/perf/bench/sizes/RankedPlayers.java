@@ -7,7 +7,7 @@ import io.windlass.perf.bench.load.Subject;
 import java.util.SplittableRandom;
 
 /** Players of one leaderboard. The request adds points, and gets the new rank. */
-public final class Players implements Dataset {
+public final class RankedPlayers implements Dataset {
     private static final String BOARD = "/v1/leaderboards/world";
 
     @Override
@@ -20,7 +20,7 @@ public final class Players implements Dataset {
         if (from == 0) {
             node.send("POST", "/v1/leaderboards", "{\"id\":\"world\"}");
         }
-        Requests.postBatches(node, BOARD + "/scores/batch", "scores", from, to, Players::score);
+        FillRequests.postBatches(node, BOARD + "/scores/batch", "scores", from, to, RankedPlayers::score);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.windlass.perf.bench.load.Subject;
 import java.util.SplittableRandom;
 
 /** Businesses with a name, an address and a category, spread over Europe. The request searches 5 km around one. */
-public final class Businesses implements Dataset {
+public final class ListedBusinesses implements Dataset {
     private static final int CATEGORIES = 200;
 
     @Override
@@ -16,7 +16,7 @@ public final class Businesses implements Dataset {
 
     @Override
     public void add(Subject node, int from, int to) {
-        Requests.postBatches(
+        FillRequests.postBatches(
                 node,
                 "/v1/businesses/batch",
                 "businesses",
@@ -27,13 +27,13 @@ public final class Businesses implements Dataset {
 
     @Override
     public long count(Subject node) {
-        return Requests.rows(node, "businesses");
+        return FillRequests.rows(node, "businesses");
     }
 
     @Override
     public Buffer request(int item) {
         JsonObject near = business(item);
-        return Requests.get("/v1/search/nearby?radius=5000&latitude=" + near.getDouble("latitude") + "&longitude="
+        return FillRequests.get("/v1/search/nearby?radius=5000&latitude=" + near.getDouble("latitude") + "&longitude="
                 + near.getDouble("longitude"));
     }
 

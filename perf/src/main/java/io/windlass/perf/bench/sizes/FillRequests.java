@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The requests that several datasets send. */
-final class Requests {
+final class FillRequests {
     private static final int BATCH_CONNECTIONS = 3;
 
-    private Requests() {}
+    private FillRequests() {}
 
     /** Posts the items {@code from} up to {@code to} in lists named {@code member}. */
     static void postBatches(Subject node, String path, String member, int from, int to, IntFunction<String> item) {

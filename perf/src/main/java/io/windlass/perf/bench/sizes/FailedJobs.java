@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Jobs that one group has failed for good. The request lists ten of them. */
-public final class DeadLetters implements Dataset {
+public final class FailedJobs implements Dataset {
     private static final String TOPIC = "/v1/topics/mail";
     private static final String GROUP = "/v1/groups/mailer";
     private static final String POLL = "{\"member\":\"w\",\"topics\":[\"mail\"],\"share\":\"messages\",\"limit\":500}";
@@ -22,7 +22,7 @@ public final class DeadLetters implements Dataset {
     @Override
     public void add(Subject node, int from, int to) {
         node.send("PUT", TOPIC, "{\"max_deliveries\":1}");
-        Requests.postBatches(node, TOPIC + "/messages", "messages", from, to, item -> "{\"value\":\"newsletter\"}");
+        FillRequests.postBatches(node, TOPIC + "/messages", "messages", from, to, item -> "{\"value\":\"newsletter\"}");
         BenchClient worker = BenchClient.local(node.address().port());
         for (List<String> receipts = poll(worker); !receipts.isEmpty(); receipts = poll(worker)) {
             JsonObject nack = JsonObject.of("receipts", receipts, "reason", "the mail server refuses connections");
@@ -39,7 +39,7 @@ public final class DeadLetters implements Dataset {
 
     @Override
     public Buffer request(int item) {
-        return Requests.get(TOPIC + "/dead-letters?limit=10");
+        return FillRequests.get(TOPIC + "/dead-letters?limit=10");
     }
 
     private static List<String> poll(BenchClient worker) {
