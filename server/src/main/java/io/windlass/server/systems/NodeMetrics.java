@@ -88,7 +88,8 @@ public final class NodeMetrics {
                 out.service(),
                 out.alerts(),
                 nodes,
-                () -> partitions.partition(first).filter(any -> isEarly));
+                () -> partitions.partition(first).filter(any -> isEarly),
+                config.memory().data(MemoryPart.ALERTS));
         Metrics metrics = new Metrics(
                 vertx,
                 root.resolve(DIRECTORY),
@@ -101,8 +102,7 @@ public final class NodeMetrics {
                 out.retentionLog(entries, () -> isEarly),
                 config.access().isLegacy());
 
-        NodeAlerts alerts = new NodeAlerts(
-                vertx, metrics, entries, outside, config.ways(), config.memory().pool(MemoryPart.ALERTS));
+        NodeAlerts alerts = new NodeAlerts(vertx, metrics, entries, outside, config.ways());
 
         this.parts =
                 Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, outside, nodes.node()), nodes));

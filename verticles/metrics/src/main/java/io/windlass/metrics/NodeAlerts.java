@@ -16,6 +16,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alerting.AlertRounds;
 import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
@@ -52,14 +53,13 @@ public final class NodeAlerts implements Samples {
      *
      * @param outside to other programs and to the systems of the node
      */
-    public NodeAlerts(
-            Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways, MemoryPool memory) {
+    public NodeAlerts(Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
         this.metrics = metrics;
         this.forwarder = metrics.forwarder();
 
-        this.rounds = new AlertRounds(vertx, entries, outside, this, ways, memory);
+        this.rounds = new AlertRounds(vertx, entries, outside, this, ways);
         this.pushes = new NodePushes(vertx, metrics, entries);
     }
 
@@ -78,7 +78,8 @@ public final class NodeAlerts implements Samples {
             NodeService service,
             AlertsFeature alerts,
             ClusterPeers nodes,
-            Supplier<Optional<PartitionVerticle>> early) {
+            Supplier<Optional<PartitionVerticle>> early,
+            PartMemory memory) {
         Duty duty = new Duty(
                 nodes::isLeading,
                 () -> (service.knows(alerts) || early.get().isPresent()) && nodes.isLeaderless(),
@@ -104,7 +105,8 @@ public final class NodeAlerts implements Samples {
                     }
                 },
                 vertx.getOrCreateContext(),
-                duty);
+                duty,
+                memory.of(alerts.access().system()));
     }
 
     /** Reads a replica that has not caught up, which the node serves to no client. */

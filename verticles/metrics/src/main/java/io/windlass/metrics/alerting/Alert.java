@@ -3,8 +3,11 @@ package io.windlass.metrics.alerting;
 import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.series.Labels;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * An alert with its state: pending, firing or resolved.
@@ -32,6 +35,17 @@ record Alert(
         boolean isAnnounced,
         String generatorUrl) {
 
+    /** Refuses an entry with missing members, which is then left out as unreadable. */
+    Alert {
+        if (rule == null || isIncomplete(labels) || isIncomplete(annotations)) {
+            throw new IllegalArgumentException("an alert needs a rule, labels and annotations");
+        }
+    }
+
+    private static boolean isIncomplete(Map<String, String> texts) {
+        return texts == null || texts.values().stream().anyMatch(Objects::isNull);
+    }
+
     /** States, in the words of Prometheus. */
     enum State {
         PENDING,
@@ -54,6 +68,11 @@ record Alert(
     /** Names the alert among those of all rules. */
     String key() {
         return Texts.digest(rule + "\n" + set());
+    }
+
+    /** The label {@code alertname}; empty if another program has sent none. */
+    String name() {
+        return labels.getOrDefault("alertname", "");
     }
 
     Labels set() {
@@ -106,5 +125,9 @@ record Alert(
                 endsAt,
                 isAnnounced,
                 generatorUrl);
+    }
+
+    static Map<String, Long> countByName(Collection<Alert> alerts) {
+        return alerts.stream().collect(Collectors.groupingBy(Alert::name, Collectors.counting()));
     }
 }

@@ -65,7 +65,9 @@ final class AlertListing {
     }
 
     List<Map<String, Object>> groups() {
-        List<RoutedGroup> groups = new ArrayList<>(RoutedGroup.all(board, selected));
+        List<RoutedGroup> groups = new ArrayList<>(RoutedGroup.all(board, selected, why -> {
+            throw AlertingException.invalid(why + ", or ask with filter");
+        }));
         groups.sort(Comparator.comparing(RoutedGroup::labels, Labels::compareTo));
         List<Map<String, Object>> all = new ArrayList<>();
         long chars = 0;

@@ -10,6 +10,7 @@ import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.promql.syntax.Matchers;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,8 @@ public final class AlertManagerApi {
         JsonNode sent = PostedAlerts.list(query.body());
         List<String> refusals = entries.exclusively(query.tenant(), () -> {
             AlertState board = board(query);
-            List<String> reasons = PostedAlerts.note(sent, board, System.currentTimeMillis());
+            List<String> reasons =
+                    PostedAlerts.note(sent, board, entries.memory(query.tenant()), System.currentTimeMillis());
             entries.accept(query.tenant(), board.changes());
             return reasons;
         });
@@ -122,8 +124,25 @@ public final class AlertManagerApi {
         if (!silence.id().equals(newId) && !board(query).silences.containsKey(silence.id())) {
             throw AlertingException.unknown("silence not found");
         }
+        evictExpired(query.tenant());
         note(query, silence);
         return AlertResponse.ok(Map.of("silenceID", silence.id()));
+    }
+
+    /** Removes the oldest expired silences near the limit, early enough for concurrent requests. */
+    private void evictExpired(int tenant) {
+        Entries.Snapshot stored = entries.load(tenant);
+        if (stored.of(Kind.SILENCE).size() + Entries.SHORT_AT_ONCE >= Kind.SILENCE.countMax()) {
+            long now = System.currentTimeMillis();
+            List<Change> removals = new AlertState(stored)
+                    .silences.values().stream()
+                            .filter(silence -> silence.end() <= now)
+                            .sorted(Comparator.comparingLong(Silence::end))
+                            .limit(Entries.SHORT_AT_ONCE)
+                            .map(silence -> new Change(Kind.SILENCE, silence.id(), ""))
+                            .toList();
+            entries.accept(tenant, removals);
+        }
     }
 
     public AlertResponse expire(AlertRequest query) {

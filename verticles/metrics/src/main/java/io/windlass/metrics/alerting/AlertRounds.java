@@ -5,7 +5,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.NotificationSender;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
@@ -41,7 +40,6 @@ public final class AlertRounds {
 
     private final Entries entries;
     private final Samples samples;
-    private final MemoryPool memory;
     private final NotificationSender courier;
     private final Deliveries deliveries;
     private final Outside outside;
@@ -55,10 +53,8 @@ public final class AlertRounds {
      * Rounds over these samples.
      *
      * @param outside sends notifications
-     * @param memory the part of the memory for alerts
      */
-    public AlertRounds(
-            Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways, MemoryPool memory) {
+    public AlertRounds(Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways) {
         this.vertx = vertx;
         this.roundWorkers = workers("alerts", 2);
         this.logWorkers = workers("alerts-log", 2);
@@ -66,7 +62,6 @@ public final class AlertRounds {
         this.slowWorkers = workers("rules-slow", GROUPS_AT_ONCE);
         this.entries = entries;
         this.samples = samples;
-        this.memory = memory;
         this.outside = outside;
         this.courier = new NotificationSender(outside, ways);
         this.deliveries = new Deliveries(vertx, entries, courier);
@@ -200,7 +195,12 @@ public final class AlertRounds {
                 tenant,
                 first -> new TenantRules(
                         new TenantRules.Ports(
-                                tenant, samples, work -> update(tenant, work), memory, meters, externalUrl()),
+                                tenant,
+                                samples,
+                                work -> update(tenant, work),
+                                entries.memory(tenant),
+                                meters,
+                                externalUrl()),
                         System.currentTimeMillis()));
     }
 

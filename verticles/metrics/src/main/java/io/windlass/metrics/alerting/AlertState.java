@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.notify.Receivers;
@@ -30,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /** The parsed alerting state of a tenant, and the changes of the current round. Not thread-safe. */
 final class AlertState {
 
-    /** The log takes this many alerts of a tenant. */
-    static final int ENTRIES_MAX = 10_000;
+    /** The alerts of a tenant, see {@link NameCounts}. */
+    static final int ALERTS_MAX = 25_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(AlertState.class);
 
@@ -53,8 +54,8 @@ final class AlertState {
 
     private final Map<String, Change> changes = new LinkedHashMap<>();
 
-    /** Removed entries make room only once their removal is committed. */
-    private int removed;
+    /** The alerts by name; null until a new one needs it. */
+    private NameCounts names;
 
     private final Snapshot snapshot;
 
@@ -200,9 +201,18 @@ final class AlertState {
         return new ArrayList<>(changes.values());
     }
 
-    /** The number of further alerts that the log takes. */
-    int alertRoom() {
-        return Math.max(0, ENTRIES_MAX - alerts.size() - removed);
+    /** Takes the room that {@code alert} needs beyond its present version, or returns the reason why there is none. */
+    Optional<String> admit(Alert alert, AlertMemory memory) {
+        Alert before = alerts.get(alert.key());
+        if (before != null) {
+            long added = AlertMemory.bytes(alert) - AlertMemory.bytes(before);
+            return added <= 0 ? Optional.empty() : memory.take(alert.name(), added, Growth.CHANGE);
+        }
+        if (names == null) {
+            names = new NameCounts("alerts", ALERTS_MAX);
+            alerts.values().forEach(known -> names.add(known.name(), 1));
+        }
+        return names.admit(alert.name(), AlertMemory.bytes(alert), memory);
     }
 
     /** Keeps an alert and notes it on the log. */
@@ -232,7 +242,6 @@ final class AlertState {
 
     void change(Kind kind, String name, String text) {
         String key = kind + "/" + name;
-        removed += text.isEmpty() ? 1 : 0;
         changes.remove(key);
         // Half of a surrogate pair becomes a question mark; the log would refuse the whole command.
         String whole = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);

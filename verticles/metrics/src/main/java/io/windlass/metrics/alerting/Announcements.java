@@ -9,6 +9,7 @@ import io.windlass.metrics.alerting.notify.NotificationMeters;
 import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.Json;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +60,24 @@ final class Announcements {
             }
         });
         attempts.keySet().removeIf(key -> !waiting.containsKey(key) && !queued.containsKey(key));
-        for (String key : List.copyOf(waiting.keySet())) {
+        for (String key : inOrder()) {
             if (isTaken(key, () -> announcement(waiting.get(key)))) {
                 boolean isFiring = waiting.remove(key).firing();
                 Optional.ofNullable(board.alerts.get(key)).ifPresent(alert -> board.note(alert.announced(isFiring)));
             }
         }
+    }
+
+    /** The waiting keys: first those with an attempt, which may free its place, then those of the rarest names. */
+    private List<String> inOrder() {
+        Set<String> attempted = Set.copyOf(attempts.keySet());
+        Map<String, Long> sizes = Alert.countByName(waiting.values());
+        return waiting.entrySet().stream()
+                .sorted(Comparator.comparingLong(one -> attempted.contains(one.getKey())
+                        ? 0
+                        : sizes.get(one.getValue().name())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Drops the alerts that ended long ago, unless that is still to be announced or {@code needed} by a receiver. */

@@ -12,6 +12,7 @@ import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -101,6 +102,7 @@ final class Deliveries {
         private final Map<String, Future<Void>> sending = new ConcurrentHashMap<>();
         private final Map<String, Integer> lanes = new HashMap<>();
         private final Queue<Consumer<NotificationLog>> outcomes = new ConcurrentLinkedQueue<>();
+        private boolean hasRoom = true;
 
         Paging(int tenant) {
             this.tenant = tenant;
@@ -112,7 +114,11 @@ final class Deliveries {
             String url = sender.settings().externalUrl();
             NotificationLog log = new NotificationLog(board);
             Dispatcher dispatcher = new Dispatcher(board, log, sending.keySet(), now, url);
-            boolean hasRoom = dispatcher.run();
+            Optional<String> refusal = dispatcher.run(entries.memory(tenant));
+            if (hasRoom && refusal.isPresent()) {
+                LOG.warn("notifications of tenant {} wait: {}", tenant, refusal.get());
+            }
+            hasRoom = refusal.isEmpty();
             dispatcher.due.sort(Comparator.comparingLong(one -> one.receipt().dueAt()));
             dispatcher.due.forEach(destination -> attempt(log, destination, url, now));
             relay.run(board, url, now);

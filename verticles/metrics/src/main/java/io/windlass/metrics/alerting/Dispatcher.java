@@ -6,11 +6,12 @@ import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Receiver;
 import io.windlass.metrics.alerting.routing.RouteNode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,11 @@ import java.util.stream.Stream;
  * logged, before its time, so a new leader keeps to it.
  */
 final class Dispatcher {
+    /** The groups of a tenant, see {@link NameCounts}. A long one counts once for each of its entries. */
+    private static final int GROUPS_MAX = 20_000;
+
+    /** The text of a group with one receipt, without its labels. */
+    private static final int GROUP_CHARS = 400;
 
     /** The destinations to attempt now. */
     final List<Destination> due = new ArrayList<>();
@@ -37,6 +43,7 @@ final class Dispatcher {
     private final long now;
     private final List<SentAlert> alerts;
     private final Muting muting;
+    private Optional<String> refusal = Optional.empty();
 
     /** The ways on which 0.3.0 has left messages undelivered, by group. */
     private final Map<String, Set<String>> undelivered = new HashMap<>();
@@ -66,8 +73,8 @@ final class Dispatcher {
         this.muting = new Muting(board, alerts, now);
     }
 
-    /** Advances all groups; false if some have to wait for room. */
-    boolean run() {
+    /** Advances all groups; returns the reason if some have to wait for room. */
+    Optional<String> run(AlertMemory memory) {
         log.queued
                 .values()
                 .forEach(one -> undelivered
@@ -75,24 +82,23 @@ final class Dispatcher {
                         .add(one.way()));
 
         Map<String, NotifiedGroup> unseen = new HashMap<>(log.groups);
-        Collection<RoutedGroup> groups = RoutedGroup.all(board, alerts);
-        boolean hasRoom = !RoutedGroup.isFull(groups);
-        Map<String, Integer> names = new HashMap<>();
-        for (RoutedGroup routed : groups) {
-            int rank = names.merge(routed.alerts().get(0).labels().get("alertname"), 1, Integer::sum);
-            Map<String, String> labels = routed.labels().asMap();
-            String key = NotifiedGroup.key(routed.route().id(), labels);
+        Map<String, Long> sizes = Alert.countByName(board.alerts.values());
+        NameCounts counts = new NameCounts("alert groups", GROUPS_MAX);
+        Map<String, RoutedGroup> fresh = new LinkedHashMap<>();
+        for (RoutedGroup routed : RoutedGroup.all(board, alerts, this::refuse)) {
+            String key = NotifiedGroup.key(routed.route().id(), routed.labels().asMap());
             if (unseen.containsKey(key)) {
+                counts.add(routed.name(sizes), log.entries(key));
                 advance(key, routed, unseen.remove(key));
-            } else if (!log.hasRoom(rank)) {
-                hasRoom = false;
             } else if (routed.alerts().stream().anyMatch(SentAlert::firing) || undelivered.containsKey(key)) {
-                advance(
-                        key,
-                        routed,
-                        new NotifiedGroup(routed.route().id(), labels, new Timer(now, 0, true, false), Map.of()));
+                fresh.put(key, routed);
             }
         }
+        unseen.keySet().forEach(key -> counts.addUnnamed(log.entries(key)));
+        fresh.forEach((key, routed) -> {
+            long bytes = AlertMemory.entryBytes(GROUP_CHARS + routed.labels().bytes());
+            counts.admit(routed.name(sizes), bytes, memory).ifPresentOrElse(this::refuse, () -> begin(key, routed));
+        });
         Set<String> known = keys(alerts.stream());
         unseen.forEach((key, notice) -> {
             // A group whose route is gone stays while its alerts do, in case the route comes back.
@@ -100,7 +106,19 @@ final class Dispatcher {
                 log.remove(key);
             }
         });
-        return hasRoom;
+        return refusal;
+    }
+
+    private void refuse(String why) {
+        refusal = Optional.of(why);
+    }
+
+    private void begin(String key, RoutedGroup routed) {
+        Timer timer = new Timer(now, 0, true, false);
+        advance(
+                key,
+                routed,
+                new NotifiedGroup(routed.route().id(), routed.labels().asMap(), timer, Map.of()));
     }
 
     private void advance(String key, RoutedGroup routed, NotifiedGroup notice) {

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.memory.SystemMemory;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsCommand;
@@ -34,12 +35,13 @@ public final class Entries {
     /** The changes that one command takes, however long they are. */
     static final int AT_ONCE = 20;
 
-    private static final int SHORT_AT_ONCE = 100;
+    static final int SHORT_AT_ONCE = 100;
 
     /** The commands of one {@link #flush}, with those that another writer overtakes. */
     private static final int COMMANDS_MAX = 500;
 
     private final Duty duty;
+    private final SystemMemory memory;
     private final Map<Integer, WorkingCopy> copies = new ConcurrentHashMap<>();
     private final AlertLog log;
     private final SnapshotReader snapshots;
@@ -89,8 +91,10 @@ public final class Entries {
      *
      * @param node runs a plan in the partition of the alerts; reads its own replica while it acts alone
      * @param context the event loop from which {@code node} is called
+     * @param memory counts the copies of the entries
      */
-    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context, Duty duty) {
+    public Entries(BiConsumer<Plan<Alerts>, Consumer<Reply>> node, Context context, Duty duty, SystemMemory memory) {
+        this.memory = memory;
         this.duty = duty;
         this.log = new AlertLog(node, context);
         this.snapshots = new SnapshotReader(log);
@@ -111,7 +115,11 @@ public final class Entries {
     }
 
     private WorkingCopy copy(int tenant) {
-        return copies.computeIfAbsent(tenant, first -> new WorkingCopy());
+        return copies.computeIfAbsent(tenant, first -> new WorkingCopy(new AlertMemory(memory, tenant)));
+    }
+
+    AlertMemory memory(int tenant) {
+        return copy(tenant).memory;
     }
 
     /** The newest entries, with the changes of this node that are not logged yet. */
@@ -128,7 +136,7 @@ public final class Entries {
     }
 
     /**
-     * Logs the changes of {@link #update}, unless this node acts alone.
+     * Logs the changes of {@link #update}, unless this node acts alone, and counts the memory of the copy.
      *
      * @throws AlertingException if the log refuses; the changes stay for the next call
      */
@@ -139,6 +147,12 @@ public final class Entries {
             // A full log still takes removals, which make room.
             flush(tenant, change -> change.text().isEmpty());
             throw refused;
+        } finally {
+            // The alerts of a request in progress are charged already, but not yet in the copy.
+            exclusively(tenant, () -> {
+                copy(tenant).count();
+                return null;
+            });
         }
     }
 

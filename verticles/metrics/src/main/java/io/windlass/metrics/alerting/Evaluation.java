@@ -18,12 +18,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -39,9 +41,9 @@ final class Evaluation {
     private static final int SHORTENED_CHARS_MIN = 20;
 
     private static final String SAME_LABELS = "vector contains metrics with the same labelset after applying ";
-    private static final String OVER_QUOTA =
-            "the rule has more alerts than its quota holds, and the others are left out:"
-                    + " aggregate its result, or raise the part alerts in memory.parts";
+
+    /** The alerts that are expanded before the pool has admitted them. */
+    private static final int BATCH = 1_000;
 
     /** An alert goes on from imported samples of Prometheus that are at most this old. */
     private static final long IMPORTED_MILLIS = 3_600_000;
@@ -61,6 +63,7 @@ final class Evaluation {
     private final Map<Labels, Alert> active = new HashMap<>();
 
     private Map<String, String> externalLabels = Map.of();
+    private Optional<String> refusal = Optional.empty();
     private String fault = "";
 
     /**
@@ -109,7 +112,7 @@ final class Evaluation {
                 run.written.put(rule, Set.copyOf(written.keySet()));
             }
         }
-        return fault;
+        return refusal.orElse(fault);
     }
 
     private List<Series> ask(SampleSource from, String query) {
@@ -187,26 +190,40 @@ final class Evaluation {
             fault = SAME_LABELS + "alert labels";
         }
         Set<Labels> confirmed = confirmed(present.keySet(), budget);
-        List<Alert> found = begun(present, budget);
+        Map<Labels, Long> starts = present.isEmpty() || run.health.containsKey(rule) ? Map.of() : imported(budget);
+        Iterator<Map.Entry<Labels, Series>> rest = present.entrySet().iterator();
+        List<Alert> first = nextBatch(rest, starts);
+        change(board -> {
+            endMissing(board, labels -> present.containsKey(labels) || confirmed.contains(labels));
+            admit(board, first, confirmed);
+        });
+        while (rest.hasNext()) {
+            List<Alert> next = nextBatch(rest, starts);
+            change(board -> admit(board, next, confirmed));
+        }
+        change(this::read);
+        return shown();
+    }
+
+    /** Runs {@code work} on the state, unless the group has been replaced. */
+    private void change(Consumer<AlertState> work) {
         ports.state().accept(board -> {
             if (run.isCurrent() && group.equals(board.rules.get(group.key()))) {
-                Predicate<Labels> goesOn = labels -> present.containsKey(labels) || confirmed.contains(labels);
-                if (!run.health.containsKey(rule)) {
-                    adopt(board, goesOn);
-                }
-                read(board);
-                if (active.keySet().stream().allMatch(goesOn)
-                        || !run.owner.awaited(board, source).contains(rule.alert())) {
-                    run.written.computeIfAbsent(rule, first -> shown().keySet());
-                    active.values().stream()
-                            .filter(alert -> !goesOn.test(alert.set()))
-                            .forEach(alert -> missing(board, alert));
-                }
-                admit(board, found, confirmed);
-                read(board);
+                work.accept(board);
             }
         });
-        return shown();
+    }
+
+    private void endMissing(AlertState board, Predicate<Labels> goesOn) {
+        if (!run.health.containsKey(rule)) {
+            adopt(board, goesOn);
+        }
+        read(board);
+        if (active.keySet().stream().allMatch(goesOn)
+                || !run.owner.awaited(board, source).contains(rule.alert())) {
+            run.written.computeIfAbsent(rule, first -> shown().keySet());
+            active.values().stream().filter(alert -> !goesOn.test(alert.set())).forEach(alert -> missing(board, alert));
+        }
     }
 
     private void read(AlertState board) {
@@ -233,24 +250,16 @@ final class Evaluation {
         }
     }
 
-    /** Notes the alerts that fit the quota. One always does, and an active one at worst keeps its old annotations. */
+    /** Notes the alerts that fit. An active one at worst keeps its old annotations. */
     private void admit(AlertState board, List<Alert> found, Set<Labels> confirmed) {
-        AlertQuota quota = new AlertQuota(ports);
-        if (!found.isEmpty()) {
-            quota.narrow(board, group, source);
-        }
-        boolean isFirst = active.isEmpty();
         for (Alert alert : found) {
             Labels labels = alert.set();
-            boolean fits = quota.take(alert, board.alerts.get(alert.key())) || isFirst;
-            if (fits || active.containsKey(labels)) {
-                seen(
-                        board,
-                        fits ? alert : active.get(labels),
-                        confirmed.contains(labels) || !gap.delaysFiring(queriedAt));
+            Optional<String> why = board.admit(alert, ports.memory());
+            if (why.isEmpty() || active.containsKey(labels)) {
+                boolean mayFire = confirmed.contains(labels) || !gap.delaysFiring(queriedAt);
+                seen(board, why.isEmpty() ? alert : active.get(labels), mayFire);
             }
-            fault = fits ? fault : OVER_QUOTA;
-            isFirst = false;
+            refusal = refusal.or(() -> why);
         }
     }
 
@@ -292,15 +301,14 @@ final class Evaluation {
         return texts;
     }
 
-    /** The result as pending alerts. It expands no more annotations than the tenant could keep. */
-    private List<Alert> begun(Map<Labels, Series> present, SampleBudget budget) {
-        Map<Labels, Long> starts = present.isEmpty() || run.health.containsKey(rule) ? Map.of() : imported(budget);
-        AlertQuota quota = new AlertQuota(ports);
+    /** The next series of the result as pending alerts; after a refusal, only those that are active. */
+    private List<Alert> nextBatch(Iterator<Map.Entry<Labels, Series>> rest, Map<Labels, Long> starts) {
         List<Alert> found = new ArrayList<>();
-        boolean hasRoom = true;
-        for (Labels labels : present.keySet()) {
-            if (hasRoom) {
-                Series series = present.get(labels);
+        while (rest.hasNext() && found.size() < BATCH) {
+            Map.Entry<Labels, Series> next = rest.next();
+            Labels labels = next.getKey();
+            if (refusal.isEmpty() || active.containsKey(labels)) {
+                Series series = next.getValue();
                 Alert alert = shortened(new Alert(
                         source,
                         new TreeMap<>(labels.asMap()),
@@ -315,10 +323,7 @@ final class Evaluation {
                         null));
                 if (!alert.isTooLong()) {
                     found.add(alert);
-                    hasRoom = quota.take(alert, null);
                 }
-            } else if (active.containsKey(labels)) {
-                found.add(active.get(labels));
             }
         }
         return found;

@@ -6,6 +6,7 @@ import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.promql.syntax.Matchers;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +33,18 @@ final class Muting {
         }
     }
 
-    private final List<Active> silences = new ArrayList<>();
+    private record Label(String name, String value) {}
+
+    /** Each silence under one label that it requires, so that an alert is compared with few of them. */
+    private final Map<Label, List<Active>> indexed = new HashMap<>();
+
+    private final List<Active> unindexed = new ArrayList<>();
     private final List<Sources> inhibitions = new ArrayList<>();
 
     Muting(AlertState board, Collection<SentAlert> alerts, long now) {
         for (Silence silence : board.silences.values()) {
             if (silence.state(now).equals("active")) {
-                silences.add(new Active(silence.id(), silence.conditions()));
+                index(new Active(silence.id(), silence.conditions()));
             }
         }
         for (InhibitRule rule : board.inhibitions) {
@@ -56,11 +62,26 @@ final class Muting {
         }
     }
 
+    private void index(Active silence) {
+        silence.conditions().stream()
+                .filter(one -> one.isExact() && !one.value().isEmpty())
+                .map(one -> indexed.computeIfAbsent(new Label(one.name(), one.value()), first -> new ArrayList<>()))
+                .min(Comparator.comparingInt(List::size))
+                .orElse(unindexed)
+                .add(silence);
+    }
+
     /** The silences that cover an alert. */
     List<String> silencedBy(SentAlert alert) {
-        return silences.stream()
+        Labels labels = alert.labels();
+        List<Active> candidates = new ArrayList<>(unindexed);
+        for (int i = 0; i < labels.size(); i++) {
+            candidates.addAll(indexed.getOrDefault(new Label(labels.name(i), labels.value(i)), List.of()));
+        }
+        return candidates.stream()
                 .filter(silence -> Matchers.match(silence.conditions(), alert.labels()))
                 .map(Active::id)
+                .sorted()
                 .toList();
     }
 

@@ -8,11 +8,6 @@ import java.util.Map;
 
 /** The notified groups among the entries of a board, for one update of it. */
 final class NotificationLog {
-    /** No group begins above this, which leaves room for the pages of those that exist. */
-    private static final int ENTRIES_MAX = 9_500;
-
-    private static final int STORM_ENTRIES_MAX = 8_500;
-    private static final int STORM_GROUPS = 100;
 
     final Map<String, NotifiedGroup> groups;
 
@@ -24,15 +19,12 @@ final class NotificationLog {
     /** The entries of each group by name. */
     private final Map<String, Map<String, String>> texts = new HashMap<>();
 
-    private int size;
-
     /** A rendered message of 0.3.0. */
     record Queued(String way, String group, String to, String body) {}
 
     NotificationLog(AlertState board) {
         this.board = board;
         Entries.Snapshot snapshot = board.snapshot();
-        this.size = snapshot.of(Kind.GROUP).size();
         snapshot.of(Kind.GROUP)
                 .forEach((name, text) -> texts.computeIfAbsent(name.split("/", 2)[0], first -> new HashMap<>())
                         .put(name, text));
@@ -45,9 +37,9 @@ final class NotificationLog {
         texts.keySet().stream().filter(key -> !groups.containsKey(key)).toList().forEach(this::remove);
     }
 
-    /** Whether a group may begin that is the {@code rank}-th of its alert name. A storm leaves room for other names. */
-    boolean hasRoom(int rank) {
-        return size < (rank > STORM_GROUPS ? STORM_ENTRIES_MAX : ENTRIES_MAX);
+    /** The number of entries that a known group takes. */
+    int entries(String key) {
+        return texts.get(key).size();
     }
 
     void put(String key, NotifiedGroup group) {
@@ -76,7 +68,6 @@ final class NotificationLog {
         before.keySet().stream()
                 .filter(name -> !next.containsKey(name))
                 .forEach(name -> board.change(Kind.GROUP, name, ""));
-        size += next.size() - before.size();
         texts.put(key, next);
     }
 }

@@ -3,11 +3,13 @@ package io.windlass.metrics.alerting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.wire.Urls;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.metrics.alerting.routing.AlertRoute;
 import io.windlass.metrics.alerting.routing.Inhibition;
 import io.windlass.metrics.alerting.rules.RuleFile;
 import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
+import io.windlass.metrics.alertstore.AlertsRejection;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
@@ -172,6 +174,11 @@ public final class PartsApi {
     }
 
     private void submit(AlertRequest query, List<List<Change>> commands) {
+        List<Change> all = commands.stream().flatMap(List::stream).toList();
+        if (entries.load(query.tenant()).with(all).of(Kind.RULES).size() > Kind.RULES.countMax()) {
+            // The log would take the first commands, and so a part of the file.
+            throw AlertingException.of(Answer.rejected(AlertsRejection.TOO_MANY_ENTRIES));
+        }
         Optional<Long> version = query.version();
         for (List<Change> changes : commands) {
             entries.edit(query.tenant(), version, changes);

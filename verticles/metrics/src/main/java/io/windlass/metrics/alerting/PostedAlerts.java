@@ -8,6 +8,7 @@ import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -26,21 +27,21 @@ final class PostedAlerts {
     static JsonNode list(String body) {
         try {
             JsonNode sent = Json.MAPPER.readTree(body);
-            if (sent != null && sent.isArray() && sent.size() <= AlertState.ENTRIES_MAX) {
+            if (sent != null && sent.isArray() && sent.size() <= AlertState.ALERTS_MAX) {
                 return sent;
             }
         } catch (JsonProcessingException malformed) {
             throw AlertingException.invalid("the body is not JSON");
         }
-        throw AlertingException.invalid("the body must be a list of at most " + AlertState.ENTRIES_MAX + " alerts");
+        throw AlertingException.invalid("the body must be a list of at most " + AlertState.ALERTS_MAX + " alerts");
     }
 
     /** Notes the valid alerts on the board, and returns the reason for each of the others. */
-    static List<String> note(JsonNode list, AlertState board, long now) {
+    static List<String> note(JsonNode list, AlertState board, AlertMemory memory, long now) {
         List<String> refusals = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {
             try {
-                note(board, alert(list.get(i), now, board.resolveMillis()), now);
+                note(board, memory, alert(list.get(i), now, board.resolveMillis()), now);
             } catch (AlertingException invalid) {
                 refusals.add("alert " + i + ": " + invalid.getMessage());
             }
@@ -48,7 +49,7 @@ final class PostedAlerts {
         return refusals;
     }
 
-    private static void note(AlertState board, Alert alert, long now) {
+    private static void note(AlertState board, AlertMemory memory, Alert alert, long now) {
         if (alert.isTooLong()) {
             throw AlertingException.invalid(Alert.TOO_LONG);
         }
@@ -57,13 +58,16 @@ final class PostedAlerts {
         if (alert.endsAt() <= now && !goesOn) {
             return;
         }
-        if (before == null && board.alertRoom() == 0) {
-            throw AlertingException.invalid("a tenant may have " + AlertState.ENTRIES_MAX + " alerts");
+        Optional<String> refusal = board.admit(alert, memory);
+        if (refusal.isPresent() && before == null) {
+            throw AlertingException.invalid(refusal.get());
         }
+        // A known alert goes on with its old texts, since it would resolve otherwise.
+        Alert texts = refusal.isEmpty() ? alert : before;
         board.note(new Alert(
                 "",
                 alert.labels(),
-                alert.annotations(),
+                texts.annotations(),
                 "",
                 alert.endsAt() <= now ? State.RESOLVED : State.FIRING,
                 goesOn ? Math.min(before.activeAt(), alert.activeAt()) : alert.activeAt(),
@@ -71,7 +75,10 @@ final class PostedAlerts {
                 0,
                 alert.endsAt(),
                 before != null && before.isAnnounced(),
-                alert.generatorUrl()));
+                texts.generatorUrl()));
+        if (refusal.isPresent()) {
+            throw AlertingException.invalid("it keeps its old annotations: " + refusal.get());
+        }
     }
 
     private static Alert alert(JsonNode one, long now, long resolveMillis) {

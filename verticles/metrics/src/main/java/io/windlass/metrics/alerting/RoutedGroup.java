@@ -4,9 +4,12 @@ import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.promql.series.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The alerts that a route takes and that agree in its {@code group_by}. */
 record RoutedGroup(RouteNode route, Labels labels, List<SentAlert> alerts) {
@@ -16,13 +19,15 @@ record RoutedGroup(RouteNode route, Labels labels, List<SentAlert> alerts) {
 
     private record Key(String route, Labels labels) {}
 
-    /** The groups of {@code alerts}; the last alerts are left out once {@link #isFull}. */
-    static Collection<RoutedGroup> all(AlertState board, List<SentAlert> alerts) {
+    /** The groups of {@code alerts}; {@code onRefusal} gets the reason for each alert that is left out. */
+    static Collection<RoutedGroup> all(AlertState board, List<SentAlert> alerts, Consumer<String> onRefusal) {
         Map<Key, RoutedGroup> groups = new LinkedHashMap<>();
-        int members = 0;
+        NameCounts members = new NameCounts("alerts in groups", MEMBERS_MAX);
         for (SentAlert alert : alerts) {
-            if (members >= MEMBERS_MAX) {
-                break;
+            Optional<String> refusal = members.refusal(alert.alert().name());
+            if (refusal.isPresent()) {
+                onRefusal.accept(refusal.get());
+                continue;
             }
             for (RouteNode route : RouteNode.taking(board.routes, alert.labels())) {
                 groups.computeIfAbsent(
@@ -30,13 +35,17 @@ record RoutedGroup(RouteNode route, Labels labels, List<SentAlert> alerts) {
                                 key -> new RoutedGroup(route, key.labels(), new ArrayList<>()))
                         .alerts()
                         .add(alert);
-                members++;
+                members.add(alert.alert().name(), 1);
             }
         }
         return groups.values();
     }
 
-    static boolean isFull(Collection<RoutedGroup> groups) {
-        return groups.stream().mapToInt(group -> group.alerts.size()).sum() >= MEMBERS_MAX;
+    /** The rarest alert name in the group, so that a storm holds back no page that shares a group with it. */
+    String name(Map<String, Long> alertsByName) {
+        return alerts.stream()
+                .map(one -> one.alert().name())
+                .min(Comparator.comparing(alertsByName::get))
+                .orElseThrow();
     }
 }

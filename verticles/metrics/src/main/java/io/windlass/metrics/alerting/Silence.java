@@ -22,8 +22,6 @@ record Silence(
         @JsonProperty("createdBy") String createdBy,
         String comment) {
 
-    private static final int TEXT_CHARS_MAX = 2_000;
-
     /**
      * A condition as Alertmanager writes it.
      *
@@ -55,7 +53,7 @@ record Silence(
         Silence wish = Json.read(text, Silence.class);
         boolean has = wish.matchers != null && !wish.matchers.isEmpty() && wish.matchers.size() <= 100;
         if (!has || wish.matchers.stream().anyMatch(m -> m == null || m.name == null || m.value == null)) {
-            throw AlertingException.invalid("a silence needs matchers with name and value");
+            throw AlertingException.invalid("a silence needs 1 to 100 matchers with name and value");
         }
         try {
             if (wish.conditions(Matchers.limit()).stream().allMatch(matcher -> matcher.matches(""))) {
@@ -69,7 +67,7 @@ record Silence(
         if (end <= start || end <= now) {
             throw AlertingException.invalid("end time must be in the future and after the start");
         }
-        if (cut(wish.createdBy).isBlank() || cut(wish.comment).isBlank()) {
+        if (wish.createdBy == null || wish.createdBy.isBlank() || wish.comment == null || wish.comment.isBlank()) {
             throw AlertingException.invalid("a silence needs an owner in createdBy and a reason in comment");
         }
         boolean isNew = wish.id == null || wish.id.isEmpty();
@@ -79,12 +77,8 @@ record Silence(
                 time(start),
                 time(end),
                 time(now),
-                cut(wish.createdBy),
-                cut(wish.comment));
-    }
-
-    private static String cut(String text) {
-        return text == null ? "" : text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
+                wish.createdBy,
+                wish.comment);
     }
 
     List<Matcher> conditions() {

@@ -1,6 +1,5 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.Alert.State;
 import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.alerting.rules.RuleGroup;
@@ -47,13 +46,12 @@ final class TenantRules {
      * The surroundings of a tenant's rules.
      *
      * @param state runs its argument as {@link Entries#update} does
-     * @param memory the part of the memory for alerts
      */
     record Ports(
             int tenant,
             Samples samples,
             Consumer<Consumer<AlertState>> state,
-            MemoryPool memory,
+            AlertMemory memory,
             AlertMeters meters,
             String externalUrl) {}
 
@@ -167,8 +165,9 @@ final class TenantRules {
                 board.note(alert.with(State.RESOLVED, alert.firedAt(), 0, alert.isOfRule() ? now : alert.endsAt()));
             }
         });
+        long keptMillis = ports.memory.isFull() ? 0 : TimeUnit.DAYS.toMillis(5);
         for (Silence silence : List.copyOf(board.silences.values())) {
-            if (now - silence.end() > TimeUnit.DAYS.toMillis(5)) {
+            if (now - silence.end() > keptMillis) {
                 board.forgetSilence(silence.id());
             }
         }

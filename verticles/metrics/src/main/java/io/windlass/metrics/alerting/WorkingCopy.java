@@ -13,6 +13,8 @@ import java.util.function.Predicate;
  * has not taken yet. If somebody else logs an entry first, that text wins. Thread-safe.
  */
 final class WorkingCopy {
+    final AlertMemory memory;
+
     private final Map<String, Change> unlogged = new LinkedHashMap<>();
     private Snapshot logged = new Snapshot(-1, Map.of());
     private Snapshot view = logged;
@@ -20,6 +22,10 @@ final class WorkingCopy {
 
     /** The last command, whose texts are no news when the log shows them. */
     private List<Change> offered = List.of();
+
+    WorkingCopy(AlertMemory memory) {
+        this.memory = memory;
+    }
 
     /** Takes the entries of the log, and returns them with the changes of this node. */
     synchronized Snapshot learn(Snapshot newest) {
@@ -36,14 +42,24 @@ final class WorkingCopy {
 
     /** See {@link Entries#update}. */
     synchronized <T> T update(Function<AlertState, T> work) {
+        refresh();
+        T result = work.apply(board);
+        keep(board.changes());
+        return result;
+    }
+
+    private void refresh() {
         if (!board.isAt(view)) {
             AlertState before = board;
             board = new AlertState(view);
             board.keepEvaluations(before);
         }
-        T result = work.apply(board);
-        keep(board.changes());
-        return result;
+    }
+
+    /** Counts the present size of the copy in the pool. */
+    synchronized void count() {
+        refresh();
+        memory.count(board, unlogged.values());
     }
 
     synchronized void keep(List<Change> changes) {
@@ -63,7 +79,10 @@ final class WorkingCopy {
 
     /** The oldest changes that pass {@code filter}, as many as one command takes. */
     synchronized List<Change> offer(Predicate<Change> filter) {
-        offered = Entries.command(unlogged.values().stream().filter(filter).toList());
+        offered = Entries.command(unlogged.values().stream()
+                .filter(filter)
+                .limit(Entries.SHORT_AT_ONCE)
+                .toList());
         return offered;
     }
 }

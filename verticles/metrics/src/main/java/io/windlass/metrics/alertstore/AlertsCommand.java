@@ -5,6 +5,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
@@ -53,6 +54,11 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         }
 
         @Override
+        public Growth growth(Alerts decided) {
+            return change.growth(decided);
+        }
+
+        @Override
         public boolean isFreeing() {
             return change.isFreeing();
         }
@@ -96,6 +102,20 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
                             change -> !change.text().isEmpty() && !change.kind().isOfRounds());
         }
 
+        /** A changed rule and a silence are the remedies for a storm, so they go on too. */
+        @Override
+        public Growth growth(Alerts decided) {
+            boolean addsDefinition = changes.stream()
+                    .filter(change -> !change.kind().isOfRounds() && change.kind() != Entry.Kind.SILENCE)
+                    .anyMatch(change -> isNew(decided, change));
+            return addsDefinition ? Growth.NEW_ITEM : Growth.CHANGE;
+        }
+
+        private boolean isNew(Alerts state, Change change) {
+            return !change.text().isEmpty()
+                    && !state.entries.contains(new Entry.Id(tenant, change.kind(), change.name()));
+        }
+
         /** Removals, and the check of a version without a change. */
         @Override
         public boolean isFreeing() {
@@ -125,8 +145,7 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         private boolean isRoom(Alerts state) {
             Map<Entry.Kind, Integer> added = new EnumMap<>(Entry.Kind.class);
             for (Change change : changes) {
-                Entry.Id id = new Entry.Id(tenant, change.kind(), change.name());
-                if (!change.text().isEmpty() && !state.entries.contains(id)) {
+                if (isNew(state, change)) {
                     added.merge(change.kind(), 1, Integer::sum);
                 }
             }

@@ -20,15 +20,15 @@ public record Entry(
     /** Names an entry. */
     record Id(@Tenant int tenant, Kind kind, String name) {}
 
-    /** Kinds of entries, with how many of each a tenant may have. */
+    /** Kinds of entries, with how many of each a tenant may have. Alerts and groups are admitted by name before. */
     public enum Kind implements StoredCode {
-        RULES(1, 1_000),
-        RECEIVER(2, 100),
-        ROUTE(3, 100),
-        INHIBITION(4, 100),
-        SILENCE(5, 1_000),
-        ALERT(6, 10_000),
-        GROUP(7, 10_000),
+        RULES(1, 10_000),
+        RECEIVER(2, 2_000),
+        ROUTE(3, 2_000),
+        INHIBITION(4, 1_000),
+        SILENCE(5, 10_000),
+        ALERT(6, 100_000),
+        GROUP(7, 100_000),
         MESSAGE(8, 10_000),
         SCRAPE(9, 1_000),
         CONFIG(10, 100),

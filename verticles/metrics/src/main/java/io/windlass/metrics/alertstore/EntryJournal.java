@@ -19,7 +19,8 @@ import java.util.function.IntFunction;
  * reader comes. It can therefore continue only from versions that were read on this node.
  */
 final class EntryJournal {
-    private static final int IDS_MAX = 10_000;
+    /** The journal keeps as many changes as the tenant has entries, and at least these. */
+    private static final int IDS_MIN = 1_000;
 
     private final Set<Integer> changedRows = new TreeSet<>();
     private final Map<Integer, Entry.Id> ids = new HashMap<>();
@@ -53,7 +54,7 @@ final class EntryJournal {
             changedRows.clear();
             steps.add(new Step(version, changed));
             size += changed.size() + 1;
-            while (size > IDS_MAX) {
+            while (size > Math.max(IDS_MIN, rows.size())) {
                 size -= steps.remove().ids().size() + 1;
             }
         }

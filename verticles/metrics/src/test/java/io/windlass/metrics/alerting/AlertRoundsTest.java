@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.effect.HttpOptions.Secret;
-import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
@@ -34,12 +33,7 @@ class AlertRoundsTest {
         var ways =
                 new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.of(""), ""), "");
         AlertRounds rounds = new AlertRounds(
-                vertx,
-                entries,
-                (call, onResult) -> announced.countDown(),
-                new Watched().new Store(),
-                ways,
-                new MemoryPool("alerts", 8 << 20));
+                vertx, entries, (call, onResult) -> announced.countDown(), new Watched().new Store(), ways);
         node.isSilent = true;
         rounds.start();
         List<Runnable> calls = List.of(node.waiting.take(), node.waiting.take());

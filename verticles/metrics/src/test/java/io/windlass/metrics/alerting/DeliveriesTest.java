@@ -84,11 +84,11 @@ class DeliveriesTest {
 
     private void post(String name, boolean isFiring, String... hosts) {
         String end = Silence.time(isFiring ? now * 2 : now);
-        String body = Json.write(Stream.of(hosts)
+        var sent = PostedAlerts.list(Json.write(Stream.of(hosts)
                 .map(host -> Map.of("labels", Map.of("alertname", name, "host", host), "endsAt", end))
-                .toList());
+                .toList()));
         entries.load(0);
-        assertEquals(List.of(), entries.update(0, board -> PostedAlerts.note(PostedAlerts.list(body), board, now)));
+        assertEquals(List.of(), entries.update(0, board -> PostedAlerts.note(sent, board, entries.memory(0), now)));
     }
 
     /** Returns the requests of these seconds. */

@@ -100,4 +100,17 @@ class EntriesTest {
         }
         assertEquals(0, entries.version(0));
     }
+
+    @Test
+    void theWorkingCopyCountsInThePoolUntilItsEntriesAreRemoved() {
+        entries.change(0, new Change(Kind.TEMPLATE, "t", "x".repeat(10_000)));
+        entries.load(0);
+        entries.flush(0);
+        assertTrue(node.memory.used() > 10_000);
+
+        entries.change(0, new Change(Kind.TEMPLATE, "t", ""));
+        entries.load(0);
+        entries.flush(0);
+        assertEquals(0, node.memory.used());
+    }
 }

@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.metrics.promql.series.Series;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Time, identity and quotas of the alerts of rules. */
+/** Time and identity of the alerts of rules. */
 class EvaluationTest {
     private static final String PAGE = "{alert: Full, expr: vector(97) > 95, for: 10s, labels: {severity: page}}";
 
@@ -161,20 +160,6 @@ class EvaluationTest {
         rules(PAGE);
         watched.pass(1);
         assertEquals(List.of("Full FIRING"), watched.states());
-    }
-
-    @Test
-    void aRuleOverItsQuotaSaysSoAndLeavesRoomForTheOthers() {
-        rules("{alert: Noisy, expr: disk}", "{alert: Down, expr: up == 0}");
-        IntStream.range(0, 11_000).forEach(host -> watched.set(1, "__name__", "disk", "host", "h" + host));
-        watched.pass(1);
-        IntStream.range(0, 50).forEach(host -> watched.set(0, "__name__", "up", "host", "h" + host));
-        watched.pass(1);
-        assertEquals(50, Collections.frequency(firing(), "Down FIRING"));
-        assertEquals(5_800, Collections.frequency(firing(), "Noisy FIRING"), 200);
-        assertEquals(
-                List.of(true),
-                watched.errors().stream().map(error -> error.contains("quota")).toList());
     }
 
     @Test

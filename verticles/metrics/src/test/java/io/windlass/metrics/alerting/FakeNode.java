@@ -12,6 +12,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alertstore.Alerts;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 public final class FakeNode implements Outside {
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
+    final PartMemory memory = PartMemory.alone("alerts", 256 << 20);
     final List<String> events = new CopyOnWriteArrayList<>();
 
     /** The calls to the log that wait while {@link #isSilent}, each to be run for its answer. */
@@ -68,7 +70,7 @@ public final class FakeNode implements Outside {
 
     /** The entries, under the rules of the real feature. */
     public Entries entries(Vertx vertx) {
-        return new Entries(this::run, vertx.getOrCreateContext(), duty);
+        return new Entries(this::run, vertx.getOrCreateContext(), duty, memory.of("alerts"));
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {

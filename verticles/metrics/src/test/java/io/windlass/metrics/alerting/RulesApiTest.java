@@ -11,6 +11,7 @@ import io.windlass.kernel.effect.HttpOptions.Secret;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.alerting.notify.NotifierSettings;
 import io.windlass.metrics.alertstore.AlertsCommand;
+import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
@@ -23,7 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,8 +68,7 @@ class RulesApiTest {
                 node.entries(vertx),
                 node,
                 new History(),
-                new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), ""),
-                new MemoryPool("alerts", 1 << 20));
+                new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), ""));
     }
 
     @Test
@@ -187,5 +190,44 @@ class RulesApiTest {
         JsonNode firing = answer.at("/firings/0");
         assertEquals(Silence.time(15 * 60_000), firing.path("fired_at").asText());
         assertEquals(Silence.time(20 * 60_000), firing.path("resolved_at").asText());
+    }
+
+    private static String silence(String id, long endMillis) {
+        var matchers = List.of(new Silence.Condition("host", "a", false, true));
+        return Json.write(new Silence(id, matchers, Silence.time(0), Silence.time(endMillis), "", "ann", "a reboot"));
+    }
+
+    private void fill(Kind kind, int count, IntFunction<String> text) {
+        rounds.entries()
+                .accept(
+                        0,
+                        IntStream.range(0, count)
+                                .mapToObj(i -> new Change(kind, "e" + i, text.apply(i)))
+                                .toList());
+    }
+
+    @Test
+    void theOldestExpiredSilencesMakeRoomForANewOne() {
+        long future = 9_000_000_000_000L;
+        fill(Kind.SILENCE, Kind.SILENCE.countMax(), i -> silence("e" + i, i == 0 ? future : i));
+        new AlertManagerApi(rounds, "").postSilence(request("", silence("", future)));
+
+        Set<String> kept = rounds.entries().load(0).of(Kind.SILENCE).keySet();
+        assertEquals(
+                List.of("e0", "e999"),
+                Stream.of("e0", "e1", "e999").filter(kept::contains).toList());
+    }
+
+    @Test
+    void aFileWithTooManyGroupsChangesNothing() {
+        int others = Kind.RULES.countMax() - 25;
+        fill(Kind.RULES, others, i -> "{}");
+        String file = "{\"groups\":"
+                + IntStream.range(0, 30).mapToObj(i -> group("g" + i, 1)).toList() + "}";
+        assertEquals(
+                422,
+                assertThrows(AlertingException.class, () -> parts.putRules(request("f", file)))
+                        .status());
+        assertEquals(others, stored().size());
     }
 }

@@ -5,6 +5,7 @@ import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
@@ -48,6 +49,7 @@ final class Watched {
                 onResult.accept(CallResult.of(200, JsonMembers.NONE));
             },
             new NotificationMeters());
+    private final AlertMemory memory;
     private AlertState board;
     private final List<GroupRun> runs = new ArrayList<>();
     private final Map<Labels, TreeMap<Long, Series>> stored = new TreeMap<>();
@@ -87,6 +89,11 @@ final class Watched {
     }
 
     Watched() {
+        this(PartMemory.alone("alerts", 64 << 20));
+    }
+
+    Watched(PartMemory part) {
+        memory = new AlertMemory(part.of("alerts"), 0);
         outage(0);
     }
 
@@ -142,7 +149,7 @@ final class Watched {
 
     /** Posts alerts as another program does, and returns the refusals. */
     List<String> post(String json) {
-        return PostedAlerts.note(PostedAlerts.list(json), board, now);
+        return PostedAlerts.note(PostedAlerts.list(json), board, memory, now);
     }
 
     /** Lets time pass without any node, and then one take over. */
@@ -150,7 +157,6 @@ final class Watched {
         now += seconds * 1_000L;
         restart();
         runs.clear();
-        MemoryPool memory = new MemoryPool("alerts", 8 << 20);
         tenant = new TenantRules(
                 new TenantRules.Ports(0, new Store(), work -> work.accept(board), memory, new AlertMeters(), URL), now);
     }
@@ -192,6 +198,7 @@ final class Watched {
             restart();
             board.keepEvaluations(before);
         }
+        memory.count(board, List.of());
     }
 
     private void commit(Change change) {
@@ -207,7 +214,7 @@ final class Watched {
     private void send() {
         NotificationLog log = new NotificationLog(board);
         Dispatcher dispatcher = new Dispatcher(board, log, Set.of(), now, URL);
-        dispatcher.run();
+        dispatcher.run(memory);
         for (Destination due : dispatcher.due) {
             for (Notification message : due.integration().notifications(due.news(URL, now))) {
                 messages.add(message);

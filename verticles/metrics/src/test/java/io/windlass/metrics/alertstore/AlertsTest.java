@@ -8,9 +8,9 @@ import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.ports.memory.Growth;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,14 +68,12 @@ class AlertsTest {
 
     @Test
     void aKindThatIsFullIsRefused() {
-        List<Map<String, String>> hundred = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
-            hundred.add(entry("receiver", "r" + i, "{}"));
+        for (int i = 0; i < 2_000; i++) {
+            change(null, List.of(entry("receiver", "r" + i, "{}")));
         }
-        change(null, hundred);
 
         assertTrue(change(null, List.of(entry("receiver", "x", "{}"))).contains("too-many"));
-        assertEquals("DONE {\"version\":2}", change(null, List.of(entry("receiver", "r1", "[]"))));
+        assertEquals("DONE {\"version\":2001}", change(null, List.of(entry("receiver", "r1", "[]"))));
     }
 
     @Seeds(10)
@@ -103,6 +101,15 @@ class AlertsTest {
         assertTrue(command(Entry.Kind.RULES, "{}").isOpening());
         AlertsCommand alert = command(Entry.Kind.ALERT, "{}");
         assertTrue(!alert.isFreeing() && !alert.isOpening());
+    }
+
+    @Test
+    void silencesAndChangedRulesGoOnWhenNewRulesAreRefused() {
+        Alerts state = called.live().decided();
+        assertEquals(Growth.CHANGE, command(Entry.Kind.SILENCE, "{}").growth(state));
+        assertEquals(Growth.NEW_ITEM, command(Entry.Kind.RULES, "[]").growth(state));
+        called.live().submit(command(Entry.Kind.RULES, "{}"));
+        assertEquals(Growth.CHANGE, command(Entry.Kind.RULES, "[]").growth(state));
     }
 
     private static AlertsCommand command(Entry.Kind kind, String text) {

@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.alerting.Duty;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.Alerts;
@@ -62,7 +63,8 @@ class SharedRetentionTest {
             Entries entries = new Entries(
                     SharedRetentionTest.this::run,
                     vertx.getOrCreateContext(),
-                    new Duty(() -> true, () -> false, () -> 0));
+                    new Duty(() -> true, () -> false, () -> 0),
+                    PartMemory.alone("alerts", 1 << 20).of("alerts"));
             shared = new SharedRetention(new SharedRetention.Log(entries, () -> true, () -> {}), stores, () -> true);
             ClusterPeers alone =
                     new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
