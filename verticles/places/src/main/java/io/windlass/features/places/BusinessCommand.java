@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.AddsRows;
@@ -18,6 +19,11 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
     Preconditions CONDITIONS = new Preconditions("places", 0x0504);
 
     Business.Id id();
+
+    @Override
+    default Growth growth(Businesses decided) {
+        return decided.rows().contains(id()) ? Growth.CHANGE : Growth.NEW_ITEM;
+    }
 
     @Override
     default Optional<Document> edited(Businesses state) {

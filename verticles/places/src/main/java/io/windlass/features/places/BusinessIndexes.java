@@ -19,6 +19,9 @@ import java.util.function.Consumer;
 final class BusinessIndexes {
     private static final int FURTHER = 1 << 30;
 
+    /** The objects that hold the indexes of an area. */
+    private static final int AREA_BYTES = 200;
+
     private final Records<Business.Id, Business> rows;
     private final Records<FurtherCategory.Key, FurtherCategory> categories;
     private final Map<Area, Map<IndexKind, PointIndex>> areas = new HashMap<>();
@@ -102,6 +105,7 @@ final class BusinessIndexes {
     private final class RowFollower implements RecordFollower<Business> {
         @Override
         public void leaves(int row, Business business) {
+            openings.forget(ofRows.openingKey(row));
             ofRows.leaves(row);
             long geohash = business.details().place().geohash();
             forEachArea(business, index -> index.remove(geohash, row));
@@ -118,7 +122,7 @@ final class BusinessIndexes {
 
         @Override
         public long memoryBytes() {
-            return indexBytes + ofRows.memoryBytes() + openings.memoryBytes();
+            return indexBytes + (long) areas.size() * AREA_BYTES + ofRows.memoryBytes() + openings.memoryBytes();
         }
 
         private void forEachArea(Business business, Consumer<PointIndex> change) {

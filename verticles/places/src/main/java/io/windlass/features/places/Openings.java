@@ -52,6 +52,11 @@ final class Openings {
         return next.state;
     }
 
+    /** Drops a state, since the last business with this key may have left. */
+    void forget(long key) {
+        known.remove(key);
+    }
+
     long memoryBytes() {
         return (long) known.size() * ENTRY_BYTES;
     }

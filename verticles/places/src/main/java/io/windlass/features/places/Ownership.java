@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.UserRoutes;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
@@ -70,6 +71,12 @@ record Ownership(
     @Message(value = 0x0509, format = UserRoutes.FORMAT)
     record PutAsOwner(String user, BusinessCommand.PutBusinessWithProfile put)
             implements RecordCommand<Businesses>, Edit<Businesses>, AddsRows {
+
+        @Override
+        public Growth growth(Businesses decided) {
+            return put.growth(decided);
+        }
+
         @Override
         public Optional<Document> edited(Businesses state) {
             return put.edited(state);

@@ -1,56 +1,69 @@
 package io.windlass.features.places;
 
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 
-/** The attributes by which searches filter the rows of a table, by row number. */
+/** The attributes by which searches filter the rows of a table, by row number. A page leaves with its last row. */
 final class RowFacts {
-    private static final int ROWS_MIN = 1_024;
-    private static final int TEXT_BYTES = 48;
+    private static final int PAGE_ROWS = 1_024;
+    private static final int PAGE_BYTES = 80 + PAGE_ROWS * Long.BYTES;
 
-    private long[] openingKeys = {};
+    private Page[] pages = {};
+    private int pageCount;
 
-    /** The folded names that searches have read; null for other rows. */
-    private String[] names = {};
+    private static final class Page {
+        private final long[] openingKeys = new long[PAGE_ROWS];
 
-    private long nameBytes;
+        /** The folded names that searches have read. Nothing admits a search, so the collector may drop them. */
+        private SoftReference<String[]> names = new SoftReference<>(null);
+
+        private int rows;
+    }
 
     void enters(int row, long openingKey) {
-        if (row >= openingKeys.length) {
-            openingKeys = Arrays.copyOf(openingKeys, Math.max(ROWS_MIN, row + row / 2));
+        int number = row / PAGE_ROWS;
+        if (number >= pages.length) {
+            pages = Arrays.copyOf(pages, 2 * number + 1);
         }
-        openingKeys[row] = openingKey;
+        if (pages[number] == null) {
+            pages[number] = new Page();
+            pageCount++;
+        }
+        pages[number].openingKeys[row % PAGE_ROWS] = openingKey;
+        pages[number].rows++;
     }
 
     void leaves(int row) {
-        if (name(row) != null) {
-            nameBytes -= bytes(names[row]);
-            names[row] = null;
+        if (--pages[row / PAGE_ROWS].rows == 0) {
+            pages[row / PAGE_ROWS] = null;
+            pageCount--;
+        } else if (name(row) != null) {
+            remember(row, null);
         }
     }
 
     /** See {@link Openings#key}. */
     long openingKey(int row) {
-        return openingKeys[row];
+        return pages[row / PAGE_ROWS].openingKeys[row % PAGE_ROWS];
     }
 
-    /** The folded name; null unless it has been {@link #remember remembered}. */
+    /** The folded name; null unless it is still {@link #remember remembered}. */
     String name(int row) {
-        return row < names.length ? names[row] : null;
+        String[] names = pages[row / PAGE_ROWS].names.get();
+        return names == null ? null : names[row % PAGE_ROWS];
     }
 
     void remember(int row, String foldedName) {
-        if (row >= names.length) {
-            names = Arrays.copyOf(names, openingKeys.length);
+        Page page = pages[row / PAGE_ROWS];
+        String[] names = page.names.get();
+        if (names == null) {
+            names = new String[PAGE_ROWS];
+            page.names = new SoftReference<>(names);
         }
-        names[row] = foldedName;
-        nameBytes += bytes(foldedName);
+        names[row % PAGE_ROWS] = foldedName;
     }
 
     long memoryBytes() {
-        return (long) (openingKeys.length + names.length) * Long.BYTES + nameBytes;
-    }
-
-    private static long bytes(String name) {
-        return TEXT_BYTES + (long) name.length() * Character.BYTES;
+        return (long) pageCount * PAGE_BYTES + (long) pages.length * Integer.BYTES;
     }
 }
