@@ -25,9 +25,9 @@ public record FriendsConfig(LiveRules rules, int historyDays, Optional<KafkaSett
     static FriendsConfig of(Settings settings) {
         int inactive = settings.number(Setting.FRIENDS_INACTIVE_SECONDS, 1, SECONDS_MAX);
         int pause = settings.number(Setting.FRIENDS_PUSH_MILLIS, 0, MILLIS_MAX);
-        LiveRules rules = new LiveRules(TimeUnit.SECONDS.toNanos(inactive), TimeUnit.MILLISECONDS.toNanos(pause));
         Optional<KafkaSettings> topic = EnginesConfig.topic(settings, Setting.FRIENDS_HISTORY_TOPIC);
         int days = settings.number(Setting.FRIENDS_HISTORY_DAYS, 0, DAYS_MAX);
+        LiveRules rules = new LiveRules(TimeUnit.SECONDS.toNanos(inactive), TimeUnit.MILLISECONDS.toNanos(pause), days);
         return new FriendsConfig(rules, days, topic, hasRedis(settings));
     }
 

@@ -15,6 +15,7 @@ import io.windlass.features.friends.FriendsFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.spi.locations.Trails;
+import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.Systems;
 import io.windlass.server.partitions.NodePartitions;
@@ -89,7 +90,8 @@ public final class LiveLocations {
         return new FriendsFeature(
                 config.friends().rules(),
                 topic.<Trails>map(sent -> sent).orElseGet(this::files),
-                engines.positions(vertx, config.friends().hasRedis()).orElseGet(() -> histories.lastPlaces(trails)));
+                engines.positions(vertx, config.friends().hasRedis()).orElseGet(() -> histories.lastPlaces(trails)),
+                config.memory().data(MemoryPart.LIVE));
     }
 
     /** Starts routing signals between clients and partitions. */

@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -23,6 +24,13 @@ import java.util.Optional;
 @Message(value = 0x0402, format = 2)
 record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos)
         implements FriendsCommand, AddsRows {
+
+    /** A user can always hide or block. The rows of a relation have a fixed size. */
+    @Override
+    public Growth growth(Friends decided) {
+        return decided.storedLink(pair) == Link.NONE ? Growth.NEW_ITEM : Growth.NONE;
+    }
+
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> before = state.friendship(pair);

@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -18,6 +19,13 @@ import io.windlass.kernel.rule.Outcome;
 record CopyFriendship(
         Pair pair, Precision firstShown, Precision secondShown, boolean hasEnded, long endNanos, long decidedNanos)
         implements FriendsCommand {
+
+    /** The deciding partition has admitted it, and a refused copy would hold back later ones that hide a user. */
+    @Override
+    public Growth growth(Friends decided) {
+        return Growth.NONE;
+    }
+
     /** The copy of a friendship as it is now. */
     static CopyFriendship of(Friendship friendship, Pair pair) {
         return new CopyFriendship(

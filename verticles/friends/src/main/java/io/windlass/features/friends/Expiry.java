@@ -4,6 +4,7 @@ import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Pair;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
@@ -26,6 +27,12 @@ final class Expiry {
     /** A {@link CopyFriendship} of a friendship that has expiries. */
     @Message(value = 0x0409, format = 3)
     record CopyExpiries(CopyFriendship copy, Expiries.Sides sides) implements FriendsCommand {
+
+        @Override
+        public Growth growth(Friends decided) {
+            return copy.growth(decided);
+        }
+
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             return copy.unlessKnown(state, new ExpiriesCopied(this));

@@ -15,6 +15,7 @@ sealed interface FriendsCommand extends RecordCommand<Friends>
                 ConfirmFriendship,
                 ForgetFriendship,
                 EraseLocations,
+                ForgetErasure,
                 Expiry.CopyExpiries,
                 Expiry.ExpireSharing,
                 UserDeletion.UnfriendAll,

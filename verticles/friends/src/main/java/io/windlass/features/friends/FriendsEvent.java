@@ -16,6 +16,7 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
                 FriendshipConfirmed,
                 FriendshipForgotten,
                 LocationsErased,
+                ForgetErasure.ErasureForgotten,
                 Expiry.ExpirySet,
                 Expiry.ExpiriesCopied,
                 Expiry.SharingExpired,

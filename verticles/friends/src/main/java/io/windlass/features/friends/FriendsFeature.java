@@ -1,5 +1,6 @@
 package io.windlass.features.friends;
 
+import io.windlass.features.friends.state.FriendCount;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
@@ -8,11 +9,14 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SignalFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.ports.memory.Holder;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -25,6 +29,7 @@ import io.windlass.kernel.split.Division;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
@@ -32,6 +37,7 @@ public final class FriendsFeature
         implements FriendsCauses,
                 ScheduledFeature<Friends>,
                 ErrandFeature<Friends>,
+                HoldingFeature<Friends>,
                 SplittableFeature<Friends>,
                 SignalFeature<Friends>,
                 UserDataFeature<Friends>,
@@ -41,10 +47,11 @@ public final class FriendsFeature
     private final LiveRules rules;
     private final Trails trails;
     private final Positions positions;
+    private final LocationMemory memory;
 
     /** Creates the feature with default rules, no location history and no external engine. */
     public FriendsFeature() {
-        this(LiveRules.USUAL, Trails.NONE, Positions.NONE);
+        this(LiveRules.USUAL, Trails.NONE, Positions.NONE, PartMemory.alone("live", Integer.MAX_VALUE));
     }
 
     /**
@@ -52,11 +59,13 @@ public final class FriendsFeature
      *
      * @param trails the store of location history
      * @param positions the external engine for current locations
+     * @param memory counts the current locations
      */
-    public FriendsFeature(LiveRules rules, Trails trails, Positions positions) {
+    public FriendsFeature(LiveRules rules, Trails trails, Positions positions, PartMemory memory) {
         this.rules = rules;
         this.trails = trails;
         this.positions = positions;
+        this.memory = new LocationMemory(memory);
     }
 
     @Override
@@ -132,7 +141,7 @@ public final class FriendsFeature
     /** Copies each changed friendship to the second user's partition. */
     @Override
     public Signals<Friends> signals() {
-        return new LiveSignals(rules, trails, positions);
+        return new LiveSignals(rules, trails, positions, memory);
     }
 
     @Override
@@ -148,5 +157,13 @@ public final class FriendsFeature
     @Override
     public Division<Friends> division() {
         return Friends.division();
+    }
+
+    /** A count names its user only by a hash, but that user's friendships name the tenant. */
+    @Override
+    public Optional<Holder> holder(Friends committed, Object row) {
+        return row instanceof FriendCount count
+                ? committed.pairsOf(count.user()).findFirst().map(pair -> Holder.of(pair.tenant()))
+                : Optional.empty();
     }
 }

@@ -3,7 +3,6 @@ package io.windlass.features.friends;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
-import java.util.List;
 
 /** The fields of the requests that report and follow locations. Other requests are described records. */
 final class FriendsFields {
@@ -26,10 +25,6 @@ final class FriendsFields {
     static final Field<String> USER = Field.body("user", NAME, "u1");
     static final Field<Long> MILES =
             Field.optionalQuery("miles", new Scaled(MILES_PLACES, 0, MILES_MAX).inQuery(), "5");
-    static final Field<List<LocationReport>> LOCATIONS = Field.body(
-            "locations",
-            FieldTypes.list(LocationReport.TYPE, REPORTS_MAX),
-            "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
 
     private FriendsFields() {}
 

@@ -29,6 +29,10 @@ record FriendsTimers(LiveRules rules) {
                 .oldInvitations
                 .between(0, 0, DUE_MAX)
                 .forEach(old -> due.add(Relate.of(Relate.Move.UPGRADE, old.pair(), true)));
+        committed
+                .erasuresByTime
+                .due(deadlines.delayedBy(rules.erasureNanos()), DUE_MAX)
+                .forEach(old -> due.add(new ForgetErasure(old)));
         return due;
     }
 

@@ -9,12 +9,13 @@ import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 
 /** Creates the views and desks of live locations. */
-record LiveSignals(LiveRules rules, Trails trails, Positions positions) implements Signals<Friends> {
+record LiveSignals(LiveRules rules, Trails trails, Positions positions, LocationMemory memory)
+        implements Signals<Friends> {
     @Override
     public SignalView view(Friends committed, int partition, int partitions) {
         PositionExchange exchange = new PositionExchange(
                 positions, shown -> committed.user(shown).filter(user -> user.home(partitions) == partition));
-        return new PositionView(committed.graph(), committed, trails, exchange, rules.inactiveNanos());
+        return new PositionView(committed.graph(), committed, trails, exchange, memory, rules.inactiveNanos());
     }
 
     @Override

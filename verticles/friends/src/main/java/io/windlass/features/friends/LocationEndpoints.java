@@ -102,7 +102,7 @@ final class LocationEndpoints {
                         "/v1/locations",
                         Endpoint.Scope.WRITE,
                         "Reports the locations of users",
-                        List.of(FriendsFields.LOCATIONS),
+                        List.of(LocationReport.LOCATIONS),
                         Optional.empty(),
                         new Verb.AtDesk<>(
                                 Result.of(Result.Member.of("accepted", Shapes.whole(0, 1))), LocationEndpoints::report))
@@ -110,7 +110,7 @@ final class LocationEndpoints {
     }
 
     private static void report(SignalDesk desk, Request request, long nowNanos, Consumer<Answer> onAnswer) {
-        ((LiveDesk) desk).report(request.tenant(), request.get(FriendsFields.LOCATIONS), nowNanos, onAnswer);
+        ((LiveDesk) desk).report(request.tenant(), request.get(LocationReport.LOCATIONS), nowNanos, onAnswer);
     }
 
     private record HistoryRequest(

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,11 @@ record LocationReport(Optional<String> user, Coordinates place, Optional<Long> t
 
     /** Reads the locations in the body of a request. */
     static final FieldType<LocationReport> TYPE = new Type(FIELDS);
+
+    static final Field<List<LocationReport>> LOCATIONS = Field.body(
+            "locations",
+            FieldTypes.list(TYPE, FriendsFields.REPORTS_MAX),
+            "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
 
     /** Reads the locations that a client sends for its own user. */
     static final FieldType<LocationReport> OWN = new Type(FIELDS.subList(0, FIELDS.size() - 1));

@@ -30,8 +30,6 @@ import java.util.Set;
  * the new location. Used on the partition's loop.
  */
 final class PositionView implements SignalView {
-    /** Above this many users, the oldest locations are evicted. */
-    private static final int USERS_MAX = 4_000_000;
 
     private static final int DELETIONS_PER_TURN = 1_000;
 
@@ -42,6 +40,7 @@ final class PositionView implements SignalView {
     private final DeletedUser.Source deletions;
     private final Trails trails;
     private final PositionExchange exchange;
+    private final LocationMemory memory;
     private final long freshNanos;
     private final Listeners listeners = new Listeners();
 
@@ -71,11 +70,17 @@ final class PositionView implements SignalView {
      * @param freshNanos the time to live of a location
      */
     PositionView(
-            Circles circles, DeletedUser.Source deletions, Trails trails, PositionExchange exchange, long freshNanos) {
+            Circles circles,
+            DeletedUser.Source deletions,
+            Trails trails,
+            PositionExchange exchange,
+            LocationMemory memory,
+            long freshNanos) {
         this.circles = circles;
         this.deletions = deletions;
         this.trails = trails;
         this.exchange = exchange;
+        this.memory = memory;
         this.freshNanos = freshNanos;
         circles.whenChanged(this::changed);
     }
@@ -104,10 +109,11 @@ final class PositionView implements SignalView {
         Iterator<Map.Entry<Id128, Sighting>> oldest = seen.entrySet().iterator();
         while (oldest.hasNext()) {
             Map.Entry<Id128, Sighting> next = oldest.next();
-            if (isFresh(next.getValue(), nowNanos) && seen.size() <= USERS_MAX) {
+            if (isFresh(next.getValue(), nowNanos) && !memory.isExceeded()) {
                 break;
             }
             coarseOnly.remove(next.getKey());
+            memory.remove(next.getValue());
             oldest.remove();
         }
     }
@@ -118,7 +124,7 @@ final class PositionView implements SignalView {
         if (last != null && last.timeNanos() > user.atNanos()) {
             return;
         }
-        seen.remove(user.key());
+        Optional.ofNullable(seen.remove(user.key())).ifPresent(memory::remove);
         coarseOnly.remove(user.key());
         exchange.erase(user.id());
         // The friendships that other partitions own may not have ended here yet.
@@ -155,6 +161,8 @@ final class PositionView implements SignalView {
     public void end() {
         circles.whenChanged((user, friend) -> {});
         exchange.end();
+        seen.values().forEach(memory::remove);
+        seen.clear();
     }
 
     private boolean isWanted(Id128 user) {
@@ -239,6 +247,7 @@ final class PositionView implements SignalView {
         if (!isKept && client == 0 && sighting.equals(sighting.coarse())) {
             if (seen.putIfAbsent(user, sighting) == null) {
                 coarseOnly.add(user);
+                memory.add(sighting);
             }
             return;
         }
@@ -263,6 +272,9 @@ final class PositionView implements SignalView {
         // Remove first, so that the entry moves to the end of the insertion order.
         Sighting before = seen.remove(user);
         seen.put(user, sighting);
+        if (before == null) {
+            memory.add(sighting);
+        }
         coarseOnly.remove(user);
         tellFriends(user, new Move(before == null ? sighting : before, sighting), nowNanos, out);
     }

@@ -5,6 +5,7 @@ import io.windlass.features.friends.state.UserProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -14,6 +15,12 @@ import java.util.Optional;
 /** Creates or replaces a user's profile. */
 @Message(value = 0x0401, format = 2)
 record PutUser(UserProfile user) implements FriendsCommand, Edit<Friends>, AddsRows {
+
+    @Override
+    public Growth growth(Friends decided) {
+        return decided.user(user.id()).isPresent() ? Growth.CHANGE : Growth.NEW_ITEM;
+    }
+
     @Override
     public Optional<Document> edited(Friends state) {
         return state.user(user.id()).map(Document.class::cast);

@@ -9,6 +9,7 @@ import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.rule.Moment;
@@ -19,6 +20,12 @@ import java.util.function.Function;
 /** One user's step in the relation with another, with the terms of that user's side. */
 @Message(value = 0x0411, format = Relate.FORMAT)
 record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
+
+    @Override
+    public Growth growth(Friends decided) {
+        return terms.growth(decided);
+    }
+
     static final int FORMAT = 4;
 
     /** The steps. Those up to {@link #SHARE} have terms. */
@@ -171,6 +178,12 @@ record Relate(Move move, Share terms) implements FriendsCommand, Edit<Friends> {
     /** A {@link CopyFriendship} of an invitation or a block. */
     @Message(value = 0x0415, format = FORMAT)
     record CopyLink(CopyFriendship copy, Expiries.Sides sides, Link link) implements FriendsCommand {
+
+        @Override
+        public Growth growth(Friends decided) {
+            return copy.growth(decided);
+        }
+
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             return copy.unlessKnown(state, new LinkCopied(this));

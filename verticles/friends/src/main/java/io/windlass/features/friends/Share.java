@@ -5,6 +5,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Link;
 import io.windlass.features.friends.state.Precision;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Event;
@@ -22,6 +23,12 @@ import java.util.Optional;
  */
 @Message(value = 0x0408, format = 3)
 record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements FriendsCommand, AddsRows {
+
+    @Override
+    public Growth growth(Friends decided) {
+        return wish.growth(decided);
+    }
+
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Outcome<Friends> plain = whole(state).decide(state, moment);

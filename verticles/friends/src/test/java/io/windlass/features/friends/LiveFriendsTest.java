@@ -1,6 +1,7 @@
 package io.windlass.features.friends;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.friends.state.Precision;
 import io.windlass.features.friends.state.Sighting;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Clients receive the locations of moving friends. */
@@ -35,6 +37,36 @@ class LiveFriendsTest {
         move(1, bens, 0, 100);
         assertEquals(List.of("snapshot", "moved ben 500", "moved ben 500", "left ben far", "moved ben 100"), anna.told);
         assertEquals(Map.of("anna", 1_000L), ben.screen);
+    }
+
+    @Test
+    void locationsGoOnInAFullPoolAndCountUntilTheyEnd() {
+        town.memory.hold(town.memory.free());
+        LongSupplier counted = () -> town.memory.pool().used() - town.memory.used();
+        town.befriend("anna", "ben");
+        LiveSession bens = open(1, "ben", ben);
+        move(1, bens, 0, 100);
+        move(0, open(0, "anna", anna), 0, 0);
+        assertEquals(Map.of("ben", 1_000L), anna.screen);
+        assertTrue(counted.getAsLong() > 0);
+
+        town.delete("anna");
+        town.pass(601_000);
+        assertEquals(0, counted.getAsLong());
+
+        move(1, bens, 0, 0);
+        List.of(0, 1, 2).forEach(town::failOver);
+        assertEquals(0, counted.getAsLong());
+    }
+
+    @Test
+    void theOldestLocationsLeaveWhenTheyOutgrowTheReserve() {
+        town.memory.hold(town.memory.free());
+        for (int user = 0; user < 50; user++) {
+            move(0, open(0, "u" + user, new Phone()), 0, 0);
+        }
+        town.pass(100);
+        assertEquals(Town.RESERVE_BYTES - 100.0, (double) (town.memory.pool().used() - town.memory.used()), 100);
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.windlass.features.friends.state.Shown;
 import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.signal.DeskAddress;
 import io.windlass.kernel.signal.DeskLines;
 import io.windlass.kernel.signal.ViewLines;
@@ -29,11 +31,17 @@ final class Town {
     /** Metres to units of latitude. */
     private static final double UNITS = 180 * 1e7 / (Math.PI * 6_372_797.56);
 
+    static final int RESERVE_BYTES = 4_000;
+
     final List<KnownCircles> circles = new ArrayList<>();
     final List<LiveDesk> desks = new ArrayList<>();
     BooleanSupplier isLost = () -> false;
     long nowNanos = TimeUnit.DAYS.toNanos(20_000);
 
+    final PartMemory memory = new PartMemory(
+            new MemoryPool("all", 1 << 30).part("live", RESERVE_BYTES, 1 << 30), new MemoryPool("data", 1 << 30));
+
+    private final LocationMemory locations = new LocationMemory(memory);
     private final List<ViewLines> views = new ArrayList<>();
     private final List<DeskLines> lines = new ArrayList<>();
     private final Queue<Runnable> onTheWay = new ArrayDeque<>();
@@ -79,7 +87,7 @@ final class Town {
                 positions,
                 shown -> Optional.of(users.get(shown.user())).filter(user -> home(user.userId()) == partition));
         PositionView view = new PositionView(
-                circles.get(partition), circles.get(partition), trails, exchange, rules.inactiveNanos());
+                circles.get(partition), circles.get(partition), trails, exchange, locations, rules.inactiveNanos());
         return new ViewLines(
                 view, (desk, batch) -> send(() -> lines.get(desk.number()).take(partition, batch, nowNanos)));
     }

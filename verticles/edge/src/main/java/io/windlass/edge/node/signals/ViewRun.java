@@ -1,6 +1,8 @@
 package io.windlass.edge.node.signals;
 
+import io.vertx.core.Closeable;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.feature.Feature;
@@ -29,7 +31,7 @@ final class ViewRun<S> {
     private Optional<Open> open = Optional.empty();
 
     /** One term of this node as the leader. */
-    private record Open(Partition partition, ViewLines lines, Vertx vertx, long timer) {}
+    private record Open(Partition partition, ViewLines lines, ContextInternal loop, long timer, Closeable hook) {}
 
     private boolean isAwake;
 
@@ -69,11 +71,17 @@ final class ViewRun<S> {
     }
 
     private Open begin(Partition partition) {
-        Vertx vertx = Vertx.currentContext().owner();
+        ContextInternal loop = ContextInternal.current();
         ViewLines lines = new ViewLines(
                 ((SignalFeature<S>) feature).signals().view(partition.committed(feature), index, partitions), sender);
-        long timer = vertx.setPeriodic(TURN_MILLIS, turn -> turn());
-        Open begun = new Open(partition, lines, vertx, timer);
+        long timer = loop.owner().setPeriodic(TURN_MILLIS, turn -> turn());
+        // An undeployed partition has no further turn, and its view must give its memory back.
+        Closeable hook = closed -> {
+            loop.runOnContext(now -> end());
+            closed.succeed();
+        };
+        loop.closeFuture().add(hook);
+        Open begun = new Open(partition, lines, loop, timer, hook);
         open = Optional.of(begun);
         return begun;
     }
@@ -92,7 +100,8 @@ final class ViewRun<S> {
 
     private void end() {
         open.ifPresent(here -> {
-            here.vertx().cancelTimer(here.timer());
+            here.loop().owner().cancelTimer(here.timer());
+            here.loop().closeFuture().remove(here.hook());
             here.lines().end();
         });
         open = Optional.empty();

@@ -24,8 +24,11 @@ import java.util.stream.Stream;
  * partition's loop.
  */
 public final class FriendGraph implements Circles, RowFollower {
-    /** The estimated memory per friendship, with one entry for each direction. */
-    private static final long FRIENDSHIP_BYTES = 400;
+    /** An edge, a key or a deadline, with its entry in a map. */
+    private static final long ENTRY_BYTES = 120;
+
+    /** The map or set of one user. */
+    private static final long USER_BYTES = 180;
 
     /** The edges by user, then by friend. */
     private final Map<Id128, Map<Id128, Shown>> shown = new HashMap<>();
@@ -48,7 +51,8 @@ public final class FriendGraph implements Circles, RowFollower {
     /** The old value of the row being updated. */
     private Optional<Friendship> before = Optional.empty();
 
-    private long count;
+    /** The entries in the maps and sets of all users. */
+    private long entries;
 
     private record End(long atNanos, Key key) {
         String order() {
@@ -59,7 +63,7 @@ public final class FriendGraph implements Circles, RowFollower {
     @Override
     public void enters(int row, long[] words, int at) {
         Friendship friendship = Friendship.ROWS.read(words, at);
-        count++;
+        entries += entries(friendship);
         if (friendship.state().isToTell()) {
             toTell.add(friendship.key());
         }
@@ -91,7 +95,7 @@ public final class FriendGraph implements Circles, RowFollower {
 
     private Friendship remove(long[] words, int at) {
         Friendship friendship = Friendship.ROWS.read(words, at);
-        count--;
+        entries -= entries(friendship);
         toTell.remove(friendship.key());
         ends.remove(new End(friendship.wakeNanos(), friendship.key()));
         remove(friendship.first(), friendship.second());
@@ -101,6 +105,10 @@ public final class FriendGraph implements Circles, RowFollower {
             edgeless.remove(user, Set.of());
         }
         return friendship;
+    }
+
+    private static int entries(Friendship row) {
+        return row.standing() == Link.FRIENDS ? 2 : knowers(row).size();
     }
 
     /** The users who know of a row that is an invitation or a block. */
@@ -123,7 +131,7 @@ public final class FriendGraph implements Circles, RowFollower {
 
     @Override
     public long memoryBytes() {
-        return count * FRIENDSHIP_BYTES;
+        return (entries + toTell.size() + ends.size()) * ENTRY_BYTES + (shown.size() + edgeless.size()) * USER_BYTES;
     }
 
     @Override
@@ -190,7 +198,7 @@ public final class FriendGraph implements Circles, RowFollower {
 
             @Override
             public long memoryBytes() {
-                return ownEnds.size() * FRIENDSHIP_BYTES / 2;
+                return ownEnds.size() * ENTRY_BYTES;
             }
         };
     }

@@ -35,6 +35,7 @@ public final class Friends implements DeletedUser.Source {
     private final Rows<Friendship> friendships;
     private final Records<Id128, FriendCount> counts;
     private final Records<Id128, Erasure> erasures;
+    public final SortedRecords<Erasure> erasuresByTime;
     private final Records<Pair, Invitation> invitations;
     public final SortedRecords<Invitation> oldInvitations;
     private final Records<Expiries.Users, Expiries> expiries;
@@ -52,6 +53,7 @@ public final class Friends implements DeletedUser.Source {
         friendships = source.rows(Friendship.ROWS);
         counts = FriendCount.ROWS.in(source);
         erasures = Erasure.ROWS.in(source);
+        erasuresByTime = erasures.sortedBy(Erasure::untilNanos);
         invitations = Invitation.ROWS.in(source);
         oldInvitations = invitations.sortedBy(any -> 0);
         texts = source.bytes();
@@ -102,9 +104,11 @@ public final class Friends implements DeletedUser.Source {
 
     /** The committed friendships, invitations and blocks that a user knows of. */
     public Stream<Pair> pairsOf(UserId user) {
-        return graph.keysOf(user.key())
-                .flatMap(key -> friendships.find(key).stream())
-                .map(this::pair);
+        return pairsOf(user.key());
+    }
+
+    public Stream<Pair> pairsOf(Id128 user) {
+        return graph.keysOf(user).flatMap(key -> friendships.find(key).stream()).map(this::pair);
     }
 
     /** The committed friendships by user. */
@@ -194,6 +198,14 @@ public final class Friends implements DeletedUser.Source {
 
     public void put(Erasure erasure) {
         erasures.put(erasure);
+    }
+
+    public boolean has(Erasure erasure) {
+        return erasures.find(erasure.user()).equals(Optional.of(erasure));
+    }
+
+    public void forget(Erasure erasure) {
+        erasures.remove(erasure.user());
     }
 
     /** Inserts or replaces a friendship; the user ids are stored on the first insert. */
