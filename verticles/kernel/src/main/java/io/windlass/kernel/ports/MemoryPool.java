@@ -17,6 +17,7 @@ public final class MemoryPool {
 
     private final String name;
     private final long reserve;
+    private final long floor;
     private final long limit;
     private final Optional<MemoryPool> parent;
     private final Optional<IntUnaryOperator> tenantPercent;
@@ -25,7 +26,7 @@ public final class MemoryPool {
 
     /** Creates a part of which any tenant may take all. */
     public MemoryPool(String name, long limit) {
-        this(name, 0, limit, Optional.empty(), Optional.empty());
+        this(name, 0, 0, limit, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -35,17 +36,19 @@ public final class MemoryPool {
      * @param tenantPercent the share of the limit that a tenant may take
      */
     public MemoryPool(String name, long limit, IntUnaryOperator tenantPercent) {
-        this(name, 0, limit, Optional.empty(), Optional.of(tenantPercent));
+        this(name, 0, 0, limit, Optional.empty(), Optional.of(tenantPercent));
     }
 
     private MemoryPool(
             String name,
             long reserve,
+            long floor,
             long limit,
             Optional<MemoryPool> parent,
             Optional<IntUnaryOperator> tenantPercent) {
         this.name = name;
         this.reserve = reserve;
+        this.floor = floor;
         this.limit = limit;
         this.parent = parent;
         this.tenantPercent = tenantPercent;
@@ -58,10 +61,15 @@ public final class MemoryPool {
         return part(name, 0, bytes);
     }
 
+    /** Creates a share for short work, which gets {@code floorBytes} even if that overdraws this pool. */
+    public MemoryPool share(long floorBytes, long limitBytes) {
+        return new MemoryPool(name, 0, floorBytes, limitBytes, Optional.of(this), tenantPercent);
+    }
+
     /** Creates a part that always gets {@code reserveBytes}, and up to {@code limitBytes} while this pool has room. */
     public MemoryPool part(String partName, long reserveBytes, long limitBytes) {
         acquire(reserveBytes);
-        return new MemoryPool(partName, reserveBytes, limitBytes, Optional.of(this), tenantPercent);
+        return new MemoryPool(partName, reserveBytes, 0, limitBytes, Optional.of(this), tenantPercent);
     }
 
     /** The share of a tenant; the same object at each call. */
@@ -135,6 +143,9 @@ public final class MemoryPool {
         }
         long unused = reserve - used.get();
         long shared = parent.get().free();
+        if (floor > 0) {
+            return Math.max(shared, floor - used.get());
+        }
         return reserve > 0 && unused >= 0 ? unused + Math.max(0, shared) : shared;
     }
 
