@@ -116,7 +116,7 @@ reconciliation:
   time: ""          # the UTC time of the nightly reconciliation of payments, such as "02:30"; empty: Stripe only, at 02:00
 
 metrics:
-  series: 500000    # maximum active series of each tenant
+  series: 20000000  # maximum active series of each tenant
   forward:
     url: ""         # another store that gets all samples by remote_write; empty: disabled
     token: ""       # the bearer token for that store

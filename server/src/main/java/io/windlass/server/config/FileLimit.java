@@ -16,6 +16,8 @@ public final class FileLimit {
      */
     private static final int OWN_PART = 4;
 
+    private static final int TARGETS_MIN = 10_000;
+
     private FileLimit() {}
 
     /** The limit of the process; {@code Long.MAX_VALUE} if the system does not report one. */
@@ -29,5 +31,10 @@ public final class FileLimit {
     static int connections(int wanted, long filesMax) {
         long own = Math.max(OWN_MIN, filesMax / OWN_PART);
         return (int) Math.max(1, Math.min(wanted, filesMax - own));
+    }
+
+    /** The number of targets that a node may scrape: their sockets take half of its own descriptors. */
+    public static int scrapeTargets(long filesMax) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(TARGETS_MIN, filesMax / OWN_PART / 2));
     }
 }

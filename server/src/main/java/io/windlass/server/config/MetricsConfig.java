@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  */
 public record MetricsConfig(
         int series, ForwardSettings forward, Optional<String> queueTopic, Optional<KafkaSettings> kafkaTopic) {
-    private static final int SERIES_MAX = 10_000_000;
+    private static final int SERIES_MAX = 20_000_000;
     private static final Pattern URL = Pattern.compile("https?://[^/\\s]+/\\S*");
 
     static MetricsConfig of(Settings settings) {

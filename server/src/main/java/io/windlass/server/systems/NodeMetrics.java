@@ -14,6 +14,7 @@ import io.windlass.metrics.Metrics;
 import io.windlass.metrics.NodeAlerts;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.tsdb.SampleTopic;
+import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.MemoryPart;
 import io.windlass.server.config.NodeConfig;
@@ -95,7 +96,8 @@ public final class NodeMetrics {
                 root.resolve(DIRECTORY),
                 new Metrics.Budgets(
                         config.metrics().series(),
-                        config.memory().pool(MemoryPart.SERIES),
+                        FileLimit.scrapeTargets(FileLimit.max()),
+                        config.memory().data(MemoryPart.SERIES),
                         config.memory().pool(MemoryPart.QUERIES),
                         hasDiskRoom),
                 new Metrics.Goals(nodes, config.metrics().forward(), out.egress()),

@@ -21,4 +21,11 @@ class FileLimitTest {
     void aSystemThatDoesNotTellItsLimitBoundsNothing() {
         assertEquals(10_000, FileLimit.connections(10_000, Long.MAX_VALUE));
     }
+
+    @Test
+    void moreFilesAllowMoreScrapeTargets() {
+        assertEquals(10_000, FileLimit.scrapeTargets(65_536));
+        assertEquals(131_072, FileLimit.scrapeTargets(1 << 20));
+        assertEquals(Integer.MAX_VALUE, FileLimit.scrapeTargets(Long.MAX_VALUE));
+    }
 }

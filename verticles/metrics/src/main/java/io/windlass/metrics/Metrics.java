@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.kernel.partition.node.Headroom.Shortage;
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.api.ApiForwarder;
 import io.windlass.metrics.api.ApiHandler;
 import io.windlass.metrics.api.MetricsHandlers;
@@ -46,6 +47,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -81,16 +84,19 @@ public final class Metrics {
     private final Optional<OutsideStore> outside;
     private final ScrapeDuty duty;
     private volatile List<TopicReader> readers = List.of();
+    private volatile long ageing = -1;
 
     /**
      * The limits of metrics.
      *
      * @param seriesMax how many active series each tenant may have
+     * @param targetsMax how many targets the node may scrape
      * @param series the memory for series
      * @param queries the memory for queries
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
-    public record Budgets(int seriesMax, MemoryPool series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
+    public record Budgets(
+            int seriesMax, int targetsMax, PartMemory series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
 
     /** The other nodes and the other store, and the way to that store and to the targets of scrapes. */
     public record Goals(ClusterPeers nodes, ForwardSettings forward, EgressSettings egress) {}
@@ -110,7 +116,7 @@ public final class Metrics {
         this.forwarder = new ApiForwarder(vertx, holding);
         SampleRoom room = new SampleRoom(budgets.series(), budgets.hasDiskRoom());
         this.stores = new SampleStores(directory, budgets.seriesMax(), clock, room);
-        this.metadata = new MetricMetadata(room.metadata());
+        this.metadata = new MetricMetadata(room.memory());
         this.queries = new QueryRoom(budgets.queries(), Workers.halfOfProcessors());
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
@@ -124,7 +130,8 @@ public final class Metrics {
         this.scrapes = new Scrapes(
                 around,
                 new ScrapeClient(vertx, context, goals.egress(), isLegacy),
-                new DnsDiscovery(vertx, goals.egress().policy()));
+                new DnsDiscovery(vertx, goals.egress().policy()),
+                budgets.targetsMax());
         this.duty = new ScrapeDuty(vertx, scrapes, log, forwarder, forwarding, outside);
     }
 
@@ -217,6 +224,8 @@ public final class Metrics {
         Labels labels = Labels.of("job", "windlass", "instance", instance);
         Target target = Target.own(labels, OWN_INTERVAL_MILLIS);
         run.start();
+        ageing = vertx.setPeriodic(
+                TimeUnit.HOURS.toMillis(1), timer -> writer.executeBlocking(Executors.callable(metadata::age), false));
         stores.whenAdded((tenant, batch) -> foundGroup(batch));
         duty.start();
         forwarding.start().onFailure(problem -> LOG.error("queued samples are not forwarded: {}", "" + problem));
@@ -238,6 +247,7 @@ public final class Metrics {
 
     /** Flushes and closes the files. */
     public Future<Void> stop() {
+        vertx.cancelTimer(ageing);
         scrapes.stopOwn();
         return Future.join(readers.stream().map(TopicReader::stop).toList())
                 .transform(done -> duty.stop())

@@ -67,7 +67,7 @@ class RemoteReadTest {
                 100_002, writes.stream().mapToInt(RemoteRead.Write::samples).sum());
         try (SampleStores stores = new SampleStores(directory, 100, () -> NOW)) {
             var node = new RemoteWrite(
-                    stores, new MetricMetadata(SampleRoom.unlimited().metadata()));
+                    stores, new MetricMetadata(SampleRoom.unlimited().memory()));
             for (RemoteRead.Write write : writes) {
                 assertEquals(Optional.empty(), node.store(0, write.body()));
             }

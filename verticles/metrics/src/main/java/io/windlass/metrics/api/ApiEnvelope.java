@@ -26,7 +26,6 @@ final class ApiEnvelope {
     private static final int UNAVAILABLE = 503;
     private static final int FAILED = 500;
     private static final long MILLIS = 1_000;
-    private static final long POINTS_MAX = 5_000_000;
 
     private ApiEnvelope() {}
 
@@ -37,7 +36,11 @@ final class ApiEnvelope {
 
     /** An answer with records, maps, lists and texts as its data. */
     static ApiAnswer success(Object data) throws IOException {
-        return success(json -> JSON.writeValue(json, data), List.of(), List.of(), new SampleBudget(Long.MAX_VALUE));
+        return success(data, new SampleBudget(Long.MAX_VALUE));
+    }
+
+    static ApiAnswer success(Object data, SampleBudget budget) throws IOException {
+        return success(json -> JSON.writeValue(json, data), List.of(), List.of(), budget);
     }
 
     /** An answer whose bytes count in {@code budget}. */
@@ -93,10 +96,6 @@ final class ApiEnvelope {
 
     /** The result of a query; {@code timeMillis} stamps a string result. */
     static ApiAnswer result(QueryResult answer, long timeMillis, SampleBudget budget) throws IOException {
-        if (answer.series().stream().mapToLong(Series::size).sum() > POINTS_MAX) {
-            throw QueryException.execution(
-                    "the result has more than " + POINTS_MAX + " points: aggregate, or use a longer step");
-        }
         return success(
                 json -> {
                     json.writeStartObject();

@@ -46,6 +46,10 @@ public final class QueryApi {
 
     private static final int OK = 200;
     private static final int SERIES_MAX = 100_000;
+
+    /** The description of a metric as a tree of JSON, in a set and two maps. */
+    private static final int METADATA_BYTES = 520;
+
     private static final String MATCH = "match[]";
 
     private final SampleStores stores;
@@ -244,9 +248,15 @@ public final class QueryApi {
 
     /** Lists the metadata of this node, joined with the answers of {@code others}: each knows what it has received. */
     ApiAnswer metadata(ApiRequest asked, List<ApiAnswer> others) throws IOException {
+        return answer(asked, budget -> metadata(asked, others, budget));
+    }
+
+    private ApiAnswer metadata(ApiRequest asked, List<ApiAnswer> others, SampleBudget budget) throws IOException {
         Map<String, Set<JsonNode>> all = new TreeMap<>();
-        Function<String, Set<JsonNode>> entries =
-                name -> all.computeIfAbsent(name, first -> new TreeSet<>(Comparator.comparing(JsonNode::toString)));
+        Function<String, Set<JsonNode>> entries = name -> all.computeIfAbsent(name, first -> {
+            budget.takeBytes(METADATA_BYTES);
+            return new TreeSet<>(Comparator.comparing(JsonNode::toString));
+        });
         metadata.all(asked.tenant(), asked.parameters().first("metric"))
                 .forEach((name, entry) -> entries.apply(name).add(Json.MAPPER.valueToTree(entry)));
         for (ApiAnswer other : others) {
@@ -261,6 +271,6 @@ public final class QueryApi {
         }
         long limit = asked.parameters().limit("limit").orElse(Integer.MAX_VALUE);
         all.keySet().stream().skip(limit).toList().forEach(all::remove);
-        return ApiEnvelope.success(all);
+        return ApiEnvelope.success(all, budget);
     }
 }

@@ -99,7 +99,7 @@ final class ForwardSender {
     /** Sends one request; the result says whether the next follows at once. */
     private synchronized Future<Boolean> send() throws IOException {
         if (pending.isEmpty()) {
-            if (memory.used() >= memory.limit()) {
+            if (memory.free() <= 0) {
                 return Future.succeededFuture(false);
             }
             pending.addAll(queue.oldest());

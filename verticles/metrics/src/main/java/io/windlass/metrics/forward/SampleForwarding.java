@@ -34,6 +34,7 @@ public final class SampleForwarding {
 
     final ForwardSettings settings;
     final SampleRoom room;
+    final MemoryPool memoryOfSettings;
     final ForwardSender.Shared shared;
 
     /** The stores that tenants name leave half of the memory to that of the settings. */
@@ -50,7 +51,8 @@ public final class SampleForwarding {
         this.vertx = vertx;
         this.settings = settings;
         this.room = stores.room();
-        this.memoryOfFiles = room.forwarding().share(room.forwarding().limit() / 2);
+        this.memoryOfFiles = room.newBuffers();
+        this.memoryOfSettings = room.newBuffers();
         this.directory = stores.directory().resolve("forward");
         HttpClientOptions options = new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS);
         HttpExchanges http = new HttpExchanges(

@@ -42,7 +42,7 @@ final class TenantForwarding {
         this.directory = directory;
         this.node = node;
         if (!node.settings.url().isEmpty()) {
-            open(node.settings.destination(tenant), HttpCall.OF_SETTINGS, node.room.forwarding());
+            open(node.settings.destination(tenant), HttpCall.OF_SETTINGS, node.memoryOfSettings);
         }
         if (Files.exists(directory.resolve(COPY))) {
             try {

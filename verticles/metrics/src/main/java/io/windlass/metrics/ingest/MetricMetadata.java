@@ -1,6 +1,10 @@
 package io.windlass.metrics.ingest;
 
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
+import io.windlass.kernel.ports.memory.SystemMemory;
+import io.windlass.metrics.tsdb.SeriesMemory;
 import io.windlass.metrics.tsdb.WireReader;
 import java.util.Map;
 import java.util.Optional;
@@ -10,8 +14,9 @@ import java.util.TreeMap;
  * The types and help texts of metrics. They stay in memory, since senders repeat them. Thread-safe.
  */
 public final class MetricMetadata {
-    private static final int METRICS_MAX = 50_000;
-    private static final int ENTRY_BYTES = 200;
+    private static final Holder.Kind HOLDER = new Holder.Kind("metadata", "send fewer metric names");
+    private static final int HOURS_KEPT = 24;
+    private static final int ENTRY_BYTES = SeriesMemory.objects(264);
     private static final int NAME_CHARS_MAX = 256;
     private static final int HELP_CHARS_MAX = 1_024;
     private static final String[] TYPES = {
@@ -22,12 +27,16 @@ public final class MetricMetadata {
     private static final int HELP = 0x22;
     private static final int UNIT = 0x2A;
 
-    private final Map<Integer, Map<String, Entry>> tenants = new TreeMap<>();
+    private final Map<Integer, Map<String, Dated>> tenants = new TreeMap<>();
 
-    private final MemoryPool memory;
+    private final SystemMemory memory;
+    private int hour;
+
+    /** An entry, and the hour in which it was last sent. */
+    private record Dated(Entry entry, int hour) {}
 
     /** Keeps entries as long as they fit into {@code memory}. */
-    public MetricMetadata(MemoryPool memory) {
+    public MetricMetadata(SystemMemory memory) {
         this.memory = memory;
     }
 
@@ -47,45 +56,70 @@ public final class MetricMetadata {
     }
 
     public synchronized void put(int tenant, String metric, Entry entry) {
-        Map<String, Entry> all = tenants.computeIfAbsent(tenant, any -> new TreeMap<>());
-        boolean hasRoom = all.size() < METRICS_MAX || all.containsKey(metric);
-        long more = bytes(metric, entry) - (all.containsKey(metric) ? bytes(metric, all.get(metric)) : 0);
-        MemoryPool share = memory.ofTenant(tenant);
-        if (hasRoom && metric.length() <= NAME_CHARS_MAX && more <= Math.max(0, share.free())) {
-            share.acquire(more);
-            all.put(metric, entry);
+        Map<String, Dated> all = tenants.computeIfAbsent(tenant, any -> new TreeMap<>());
+        Dated old = all.get(metric);
+        Dated next = new Dated(entry, hour);
+        if (next.equals(old) || metric.length() > NAME_CHARS_MAX) {
+            return;
         }
+        long more = bytes(metric, entry) - (old == null ? 0 : bytes(metric, old.entry));
+        if (more <= 0 || hasRoom(tenant)) {
+            memory.charge(holder(tenant), more);
+            all.put(metric, next);
+        }
+    }
+
+    private static Holder holder(int tenant) {
+        return HOLDER.of(tenant, "help texts");
+    }
+
+    private boolean hasRoom(int tenant) {
+        return memory.refusal(Optional.of(holder(tenant)), Growth.NEW_ITEM, FreeMemory.UNLIMITED)
+                .isEmpty();
     }
 
     private static long bytes(String metric, Entry entry) {
-        return (long) ENTRY_BYTES
-                + metric.length()
-                + entry.type().length()
-                + entry.help().length()
-                + entry.unit().length();
+        return ENTRY_BYTES + SeriesMemory.text(metric + entry.type() + entry.help() + entry.unit());
     }
 
-    /** Forgets the entries of a tenant if they take half of its share or more. */
+    /** Forgets the entries of a tenant if they take more than the memory that is free, or cannot grow. */
     public synchronized void makeRoom(int tenant) {
-        MemoryPool share = memory.ofTenant(tenant);
-        if (share.used() >= share.limit() / 2) {
-            tenants.remove(tenant);
-            share.release(share.used());
+        if (memory.bytesOf(holder(tenant)) > memory.part().free() || !hasRoom(tenant)) {
+            forgetBefore(tenant, Integer.MAX_VALUE);
         }
     }
 
+    /** Forgets the entries that nobody has sent for a day. Called every hour. */
+    public synchronized void age() {
+        hour++;
+        tenants.keySet().forEach(tenant -> forgetBefore(tenant, hour - HOURS_KEPT));
+    }
+
+    private void forgetBefore(int tenant, int firstHour) {
+        tenants.getOrDefault(tenant, new TreeMap<>()).entrySet().removeIf(one -> {
+            boolean isOld = one.getValue().hour < firstHour;
+            if (isOld) {
+                memory.charge(holder(tenant), -bytes(one.getKey(), one.getValue().entry));
+            }
+            return isOld;
+        });
+    }
+
     public synchronized Entry find(int tenant, String metric) {
-        return tenants.getOrDefault(tenant, Map.of()).getOrDefault(metric, Entry.EMPTY);
+        Dated known = tenants.getOrDefault(tenant, Map.of()).get(metric);
+        return known == null ? Entry.EMPTY : known.entry;
     }
 
     /** The entries of one metric, or of all. */
     public synchronized Map<String, Entry> all(int tenant, Optional<String> metric) {
-        Map<String, Entry> all = tenants.getOrDefault(tenant, Map.of());
+        Map<String, Dated> all = tenants.getOrDefault(tenant, Map.of());
+        Map<String, Entry> found = new TreeMap<>();
         if (metric.isEmpty()) {
-            return new TreeMap<>(all);
+            all.forEach((name, one) -> found.put(name, one.entry));
+        } else if (all.containsKey(metric.get())) {
+            found.put(metric.get(), all.get(metric.get()).entry);
         }
-        Entry entry = all.get(metric.get());
-        return entry == null ? Map.of() : Map.of(metric.get(), entry);
+        return found;
     }
 
     /** Reads a metadata entry of remote_write. */

@@ -43,7 +43,7 @@ public final class ReplicationWorker {
         this.nodes = holding.nodes();
         this.stores = stores;
         this.clock = clock;
-        this.waiting = stores.room().arriving().share(stores.room().arriving().limit() / 3);
+        this.waiting = stores.room().newBuffers();
         this.workers = vertx.createSharedWorkerExecutor("samples-copies", 2);
     }
 

@@ -281,21 +281,19 @@ public final class SampleReplication {
     private void added(String node, Source in) throws IOException {
         long ofStart = in.u64();
         long ofNumber = in.u64();
-        // A message that is not whole here leaves a gap, and pages know no limit of series.
-        if (in.remaining() == 0 || keep(in.u32(), in)) {
-            tell(node, one -> one.added(ofStart, ofNumber));
+        // A message that fails here leaves a gap, which a page fills.
+        if (in.remaining() > 0) {
+            keep(in.u32(), in);
         }
+        tell(node, one -> one.added(ofStart, ofNumber));
     }
 
-    /** Stores a message of samples; false if a limit has refused some. */
-    private boolean keep(int tenant, Source in) throws IOException {
+    private void keep(int tenant, Source in) throws IOException {
         SampleStore store = stores.of(tenant);
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
-            return WriteRequest.store(message, store.batch(memory), metadata -> {}, store::addCopies)
-                            .refused()
-                    == 0;
+            WriteRequest.store(message, store.batch(memory).exempt(), metadata -> {}, store::addCopies);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.windlass.metrics.scrape;
 
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.limits.QueryException;
@@ -11,12 +12,14 @@ import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SeriesMemory;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The series of one target, from scrape to scrape. A series that is missing in one gets a stale
@@ -24,12 +27,14 @@ import java.util.Map;
  */
 public final class Scrape {
 
-    private static final int SERIES_MAX = 200_000;
     private static final long RELABEL_NANOS = 30_000_000_000L;
     private static final byte[] DROPPED = {};
 
     /** The memory of a known series beside its text and its key. */
-    private static final int KNOWN_BYTES = 128;
+    private static final int KNOWN_BYTES = SeriesMemory.objects(136);
+
+    /** The room that is set aside for a new series beside its key, until its page has been read to the end. */
+    private static final int NEW_SERIES_BYTES = 512;
 
     /** The memory of a sample until its page has been read to the end. */
     private static final int SAMPLE_BYTES = 40;
@@ -44,6 +49,9 @@ public final class Scrape {
 
     /** The series that earlier options made; they end unless the next page has them. */
     private Map<String, Known> former = Map.of();
+
+    /** The holder of the known series, from the first page on. */
+    private Holder holder;
 
     private Counts counts = new Counts();
     private int round;
@@ -108,13 +116,13 @@ public final class Scrape {
      *
      * @param startMillis the time of samples that have none
      * @param arrival counts its samples until they are stored
-     * @return the number of series that were left out for their long labels
+     * @return the reason why series were left out; empty if none was
      * @throws WireException if the page cannot be read; none of its samples are kept
      * @throws QueryException if it breaks a rule of the job; none are kept either
      */
-    synchronized int succeeded(SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
+    synchronized String succeeded(SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
         if (isEnded) {
-            return 0;
+            return "";
         }
         if (!target.isOwn()) {
             store.checkRoom();
@@ -127,12 +135,17 @@ public final class Scrape {
         }
         round++;
         counts.bytes = page.bytes();
-        PageReader reader = new PageReader(store, startMillis, arrival);
-        new Exposition(page.text(), page.type(), reader).read();
+        holder = holder == null ? store.memory().holderOf(target.labels()) : holder;
+        SampleBatch batch = batch(store, arrival);
+        PageReader reader = new PageReader(store.memory(), batch, startMillis, arrival);
+        try {
+            new Exposition(page.text(), page.type(), reader).read();
+        } finally {
+            store.memory().charge(holder, -reader.setAsideBytes);
+        }
         if (Limits.exceeds(counts.kept, options.limits().samples())) {
             throw new WireException("sample limit exceeded");
         }
-        SampleBatch batch = batch(store, arrival);
         for (Sample sample : reader.samples) {
             batch.series(sample.series.key, 0, sample.series.key.length);
             batch.add(sample.timeMillis, sample.value);
@@ -145,9 +158,9 @@ public final class Scrape {
         end(store, batch, startMillis);
         report(batch, startMillis, 1, tookMillis);
         if (store.add(batch).refused() > refused) {
-            throw new WireException(store.cardinality().refusal());
+            return "new series were left out: " + store.cardinality().refusal();
         }
-        return refused;
+        return refused == 0 ? "" : refused + " series with more than 64 KiB of labels were left out";
     }
 
     /** Ends all series of a target that does not answer. */
@@ -177,8 +190,8 @@ public final class Scrape {
     /** Forgets all series without ending them: another node goes on with the target. */
     synchronized void handedOver(SampleStore store) {
         isEnded = true;
-        known.forEach((series, one) -> store.countCache(-bytes(series, one), target.isOwn()));
-        former.forEach((series, one) -> store.countCache(-bytes(series, one), target.isOwn()));
+        known.forEach((series, one) -> store.memory().charge(holder, -bytes(series, one)));
+        former.forEach((series, one) -> store.memory().charge(holder, -bytes(series, one)));
         known = new HashMap<>();
         former = Map.of();
     }
@@ -198,20 +211,23 @@ public final class Scrape {
     }
 
     private static long bytes(String series, Known one) {
-        return (long) KNOWN_BYTES + series.length() + one.key.length;
+        return KNOWN_BYTES + SeriesMemory.text(series) + one.key.length;
     }
 
     /** Collects the samples of a page, so that one that fails makes no series in the store. */
     private final class PageReader implements Exposition.Reader {
         private final List<Sample> samples = new ArrayList<>();
         private final long startNanos = System.nanoTime();
-        private final SampleStore store;
+        private final SeriesMemory memory;
+        private final SampleBatch batch;
         private final long startMillis;
         private final Arrival arrival;
         private String type = "";
+        private long setAsideBytes;
 
-        PageReader(SampleStore store, long startMillis, Arrival arrival) {
-            this.store = store;
+        PageReader(SeriesMemory memory, SampleBatch batch, long startMillis, Arrival arrival) {
+            this.memory = memory;
+            this.batch = batch;
             this.startMillis = startMillis;
             this.arrival = target.isOwn() ? Arrival.uncounted() : arrival;
         }
@@ -226,11 +242,9 @@ public final class Scrape {
                 counts.refused += one.isRefused ? 1 : 0;
                 return;
             }
-            if (counts.kept++ % SAMPLES_AT_ONCE == 0) {
+            counts.kept++;
+            if (samples.size() % SAMPLES_AT_ONCE == 0) {
                 arrival.take(SAMPLE_BYTES * SAMPLES_AT_ONCE);
-            }
-            if (counts.kept > SERIES_MAX) {
-                throw new WireException("the target has more than " + SERIES_MAX + " series");
             }
             boolean hasTime = timeMillis >= 0 && keyedBy.honorsTimestamps();
             boolean isTracked = !hasTime || keyedBy.tracksTimestamps();
@@ -243,17 +257,33 @@ public final class Scrape {
             }
             Map<String, String> scraped = Exposition.written(series);
             Exposition.normalize(type, scraped);
-            Known one =
-                    keyedBy.stored(scraped, target.labels()).map(Scrape::keyed).orElseGet(() -> new Known(DROPPED));
+            Optional<Labels> labels = keyedBy.stored(scraped, target.labels());
+            Known one = labels.map(Scrape::keyed).orElseGet(() -> new Known(DROPPED));
             Known before = former.get(series);
             if (before != null && one.key.length > 0 && Arrays.equals(before.key, one.key)) {
                 known.put(series, former.remove(series));
                 return before;
             }
-            store.countCache(bytes(series, one), target.isOwn());
+            if (one.key.length > 0 && !batch.admits(one.key, labels.orElseThrow())) {
+                batch.refuse();
+                counts.kept++;
+                return new Known(DROPPED);
+            }
+            if (target.isOwn() || memory.admits(holder)) {
+                remember(series, one);
+            } else if (one.key.length > 0) {
+                // It is relabeled at each scrape, and ends without a stale marker.
+                arrival.take((long) SAMPLE_BYTES + one.key.length);
+            }
+            return one;
+        }
+
+        private void remember(String series, Known one) {
+            long setAside = one.key.length > 0 ? (long) NEW_SERIES_BYTES + one.key.length : 0;
+            setAsideBytes += setAside;
+            memory.charge(holder, bytes(series, one) + setAside);
             known.put(series, one);
             counts.added += one.key.length > 0 ? 1 : 0;
-            return one;
         }
 
         @Override
@@ -272,6 +302,7 @@ public final class Scrape {
     private void end(SampleStore store, SampleBatch batch, long timeMillis) {
         former.forEach((series, one) -> end(store, batch, series, one, timeMillis));
         former = Map.of();
+        int before = known.size();
         known.entrySet().removeIf(entry -> {
             boolean isGone = entry.getValue().round != round;
             if (isGone) {
@@ -279,9 +310,9 @@ public final class Scrape {
             }
             return isGone;
         });
-        if (known.isEmpty()) {
+        if (known.size() <= before / 2) {
             // A hash table never shrinks.
-            known = new HashMap<>();
+            known = new HashMap<>(known);
         }
     }
 
@@ -290,7 +321,7 @@ public final class Scrape {
             batch.series(one.key, 0, one.key.length);
             batch.add(time, Series.STALE_MARKER);
         }
-        store.countCache(-bytes(series, one), target.isOwn());
+        store.memory().charge(holder, -bytes(series, one));
     }
 
     /** Adds the series about the scrape; all are stale markers if {@code up} is one. */
@@ -306,6 +337,7 @@ public final class Scrape {
             figures.put("scrape_sample_limit", target.options().limits().samples());
             figures.put("scrape_body_size_bytes", counts.bytes);
         }
+        batch.exempt();
         figures.forEach((name, value) -> {
             batch.series(target.labels().with(Labels.METRIC, name));
             batch.add(time, Series.isStale(up) ? Series.STALE_MARKER : value.doubleValue());

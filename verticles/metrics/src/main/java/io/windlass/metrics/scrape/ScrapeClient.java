@@ -22,7 +22,7 @@ import java.util.Map;
 
 /** Gets the pages of targets, and of servers that list targets. Any thread. */
 public final class ScrapeClient {
-    static final int BYTES_MAX = 32 << 20;
+    static final int BYTES_MAX = 256 << 20;
 
     /** The memory for a byte of a list of targets, which becomes a tree of objects. */
     static final int LIST_EXPANSION = 24;

@@ -27,10 +27,10 @@ final class ScrapeConnections {
     private static final int CONNECT_MILLIS = 10_000;
 
     /**
-     * No scrape waits for a connection. Vert.x allocates a pool's maximum for each address, so only
+     * Scrapes do not wait for a connection. Vert.x allocates a pool's maximum for each address, so only
      * an address with many requests under way gets a large one.
      */
-    private static final int[] POOL_SIZES = {64, 1_024, 2 * Scrapes.TARGETS_MAX};
+    private static final int[] POOL_SIZES = {64, 1_024, 20_000};
 
     private final Context context;
     private final TreeMap<Integer, HttpExchanges> pools = new TreeMap<>();

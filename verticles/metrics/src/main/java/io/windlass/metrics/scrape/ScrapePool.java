@@ -10,7 +10,6 @@ import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.scrape.job.TargetGroup;
 import io.windlass.metrics.scrape.job.TargetSource;
 import io.windlass.metrics.tsdb.Arrival;
-import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class ScrapePool {
     private static final Logger LOG = LoggerFactory.getLogger(ScrapePool.class);
     private static final int DROPPED_MAX = 1_000;
-    private static final int TARGET_BYTES = 512;
+
+    /** A target beside its labels, with its scraper and its connection. */
+    private static final int TARGET_BYTES = 6_144;
+
     private static final long RELABEL_NANOS = 30_000_000_000L;
     private static final long RETRY_NANOS = 10_000_000_000L;
 
@@ -36,7 +38,7 @@ public final class ScrapePool {
     private final Map<TargetSource, Watch> watches = new LinkedHashMap<>();
     private final Map<Identity, Scraper> scrapers = new LinkedHashMap<>();
     private ScrapeJob job;
-    private Arrival memory = Arrival.uncounted();
+    private JobMemory memory;
     private Selection selection = new Selection();
     private String shortage = "";
     private long alignedNanos;
@@ -87,6 +89,7 @@ public final class ScrapePool {
         this.tenant = tenant;
         this.job = job;
         this.shared = shared;
+        this.memory = new JobMemory(shared.around(), tenant, job.name());
         this.status = new Status(job.name(), List.of(), List.of(), 0, List.of());
     }
 
@@ -163,10 +166,10 @@ public final class ScrapePool {
     /** Returns false, and changes nothing, if the targets take too much memory or time. */
     private boolean align() {
         alignedNanos = System.nanoTime();
-        Arrival counted = shared.around().stores().room().arrival(tenant);
+        JobMemory counted = new JobMemory(shared.around(), tenant, job.name());
         try {
             selection = select(counted);
-        } catch (WireException | NoRoomException tooMany) {
+        } catch (WireException tooMany) {
             counted.close();
             shortage = "the targets are not updated: " + tooMany.getMessage();
             publish();
@@ -184,7 +187,7 @@ public final class ScrapePool {
         return true;
     }
 
-    private Selection select(Arrival counted) {
+    private Selection select(JobMemory counted) {
         List<TargetGroup> groups = new ArrayList<>(job.groups());
         for (Watch watch : watches.values()) {
             watch.found.parts().values().forEach(part -> groups.addAll(part.groups()));
@@ -202,7 +205,7 @@ public final class ScrapePool {
         return next;
     }
 
-    private void select(Labels discovered, Selection into, Arrival counted) {
+    private void select(Labels discovered, Selection into, JobMemory counted) {
         Optional<Target> kept = Optional.empty();
         try {
             kept = job.rules().target(tenant, discovered);
@@ -246,7 +249,7 @@ public final class ScrapePool {
                 scrapers.put(identity, scraper);
                 scraper.start();
             } else {
-                shortage = "targets wait: a node scrapes " + Scrapes.TARGETS_MAX;
+                shortage = "targets wait for sockets: raise the node's limit of open files, or add nodes";
             }
         });
     }

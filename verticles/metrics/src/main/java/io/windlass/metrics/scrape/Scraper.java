@@ -156,9 +156,7 @@ public final class Scraper {
     private Void succeeded(Scrape.Page page, long start, long took, Arrival arrival) throws IOException {
         try {
             SampleStore store = around.stores().of(target().tenant());
-            int refused = scrape.succeeded(store, page, start, took, arrival);
-            String error = refused + " series with more than 64 KiB of labels were left out";
-            state = new State("up", refused == 0 ? "" : error, start, took);
+            state = new State("up", scrape.succeeded(store, page, start, took, arrival), start, took);
             return null;
         } catch (WireException | NoRoomException | QueryException unreadable) {
             return failed(unreadable, start, took);

@@ -18,17 +18,17 @@ import java.util.stream.Stream;
  */
 public final class Scrapes {
 
-    static final int TARGETS_MAX = 10_000;
-
+    private final int targetsMax;
     private final ScrapePool.Shared shared;
     private final Map<Integer, TenantJobs> tenants = new ConcurrentHashMap<>();
     private final List<Scraper> own = new CopyOnWriteArrayList<>();
     private volatile TargetShare share = TargetShare.ALL;
 
-    /** Starts without targets. */
-    public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns) {
+    /** Starts without targets; each of up to {@code targetsMax} takes a socket. */
+    public Scrapes(Scraper.Surroundings around, ScrapeClient client, DnsDiscovery dns, int targetsMax) {
+        this.targetsMax = targetsMax;
         Discovery discovery = new Discovery(around, client, dns);
-        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(TARGETS_MAX), () -> share);
+        this.shared = new ScrapePool.Shared(around, client, discovery, new Semaphore(targetsMax), () -> share);
     }
 
     /** The reason why {@code tenant} may not name the files that {@code job} has. */
@@ -83,7 +83,7 @@ public final class Scrapes {
 
     /** The number of targets of jobs that this node scrapes. */
     public int targets() {
-        return TARGETS_MAX - shared.places().availablePermits();
+        return targetsMax - shared.places().availablePermits();
     }
 
     /** The targets of a tenant, job by job. */

@@ -5,8 +5,6 @@ import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
 import io.windlass.metrics.scrape.job.ScrapeJob;
-import io.windlass.metrics.tsdb.Arrival;
-import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.WireException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,7 +31,7 @@ final class TenantJobs {
     private Map<String, String> texts = Map.of();
 
     /** The jobs of one text; none if it has an {@code error}. */
-    private record Parsed(String text, List<ScrapeJob> jobs, Arrival memory, String error, long atNanos) {
+    private record Parsed(String text, List<ScrapeJob> jobs, JobMemory memory, String error, long atNanos) {
         boolean isDue() {
             return !error.isEmpty() && System.nanoTime() - atNanos > RETRY_NANOS;
         }
@@ -78,7 +76,7 @@ final class TenantJobs {
     }
 
     private Parsed parse(String name, String text) {
-        Arrival memory = shared.around().stores().room().arrival(tenant);
+        JobMemory memory = new JobMemory(shared.around(), tenant, shown(name));
         try {
             memory.take((long) TEXT_EXPANSION * text.length());
             JsonNode tree = ScrapeJob.tree(text.getBytes(StandardCharsets.UTF_8));
@@ -87,7 +85,7 @@ final class TenantJobs {
                     : List.of(ScrapeJob.read(name, tree, memory::take));
 
             return new Parsed(text, jobs, memory, "", 0);
-        } catch (QueryException | WireException | NoRoomException refused) {
+        } catch (QueryException | WireException refused) {
             memory.close();
             LOG.warn("scrape job {} cannot be read: {}", shown(name), refused.getMessage());
             return new Parsed(text, List.of(), memory, refused.getMessage(), System.nanoTime());

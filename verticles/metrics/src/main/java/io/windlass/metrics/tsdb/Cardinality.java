@@ -14,9 +14,9 @@ public final class Cardinality {
     private final int active;
     private final int ended;
     private final int seriesMax;
-    private final Allowance memory;
+    private final SeriesMemory memory;
 
-    Cardinality(SeriesIndex index, int active, int ended, int seriesMax, Allowance memory) {
+    Cardinality(SeriesIndex index, int active, int ended, int seriesMax, SeriesMemory memory) {
         this.index = index;
         this.active = active;
         this.ended = ended;
@@ -63,24 +63,15 @@ public final class Cardinality {
                 .toList();
     }
 
-    /** The refusal of one more series, which names the metrics that have most of them. */
+    /** The reason for the latest refusal of a series, with the metrics that have the most series. */
     public String refusal() {
         String worst = metrics(WORST).stream()
                 .map(metric -> metric.name() + " (" + metric.count() + ")")
                 .collect(Collectors.joining(", "));
-        String limit = active < seriesMax
-                ? " and "
-                        + ended
-                        + " that have ended; labels may take "
-                        + SampleRoom.LABELS_PERCENT
-                        + "% of their part, and "
-                        + memory.shortage()
-                : ", as many as metrics.series allows";
-        return "there are "
-                + active
-                + " series"
-                + limit
-                + (worst.isEmpty() ? "" : ". Most are of " + worst)
-                + ": drop labels with many values, delete series, or raise the setting";
+        String most = worst.isEmpty() ? "" : ". Most are of " + worst;
+        return active < seriesMax && !memory.lastRefusal().isEmpty()
+                ? memory.lastRefusal() + "; there are " + active + " series" + most
+                : "there are " + active + " series, as many as metrics.series allows" + most
+                        + ": drop labels with many values, delete series, or raise the setting";
     }
 }

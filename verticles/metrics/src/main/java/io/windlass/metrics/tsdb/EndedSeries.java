@@ -2,13 +2,15 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.tsdb.block.MappedLongs;
 import io.windlass.metrics.tsdb.block.Resolution;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.BitSet;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -16,38 +18,53 @@ import java.util.function.LongUnaryOperator;
  * by the lock of the store.
  *
  * <pre>
- *   entry       hash of the key u32 | id u32
- *               offset in the file u40 | hour of the newest sample u22 | kind u2
+ *   key         hash of the key u32 | id u32                                   0 in a free slot
+ *   place       offset in the file u40 | hour of the newest sample u22 | kind u2
  *   signature   Bloom filter of the labels u44 | hash of the metric name u20
+ *   active      time of the newest sample, if the series has not ended i64
+ *   next        the next slot of its bucket, or the next free slot             0 at the end
  * </pre>
  *
- * <p>Entries lie in buckets by their hash. A bucket is sorted by hour, so a query of recent samples
- * looks at recent entries only.
+ * <p>The slots form a chained hash table outside the heap, which each start builds again. Each run of slots knows its
+ * newest hour, so a query of recent samples skips the old runs.
  */
 final class EndedSeries {
-    private static final int WIDTH = 3;
-    private static final int BUCKETS = 1_024;
+    private static final int KEY = 0;
+    private static final int PLACE = 1;
+    private static final int SIGNATURE = 2;
+    private static final int ACTIVE = 3;
+    private static final int NEXT = 4;
+    private static final int WIDTH = 5;
+    private static final int RUN_SLOTS = 256;
     private static final int KIND_BITS = 2;
     private static final int PLACE_SHIFT = 24;
     private static final int HOUR_MAX = (1 << (PLACE_SHIFT - KIND_BITS)) - 1;
     private static final int NAME_BITS = 20;
     private static final long NAME_MASK = (1L << NAME_BITS) - 1;
     private static final long MIXER = 0x9E3779B97F4A7C15L;
-    private static final long[] EMPTY = {};
     private static final List<Downsampling.Kind> KINDS = List.of(Downsampling.Kind.values());
 
-    private final long[][] buckets = new long[BUCKETS][];
-    private final int[] lengths = new int[BUCKETS];
-    private final Allowance memory;
+    private final MappedLongs slots;
+    private final MappedLongs buckets;
+    private final MappedLongs newestHours;
+    private int bucketCount = 1;
+    private int lastSlot;
+    private int freeSlot;
+    private boolean isClosed;
     private volatile int size;
 
-    EndedSeries(Allowance memory) {
-        this.memory = memory;
-        Arrays.fill(buckets, EMPTY);
+    EndedSeries(Path directory, SeriesMemory memory) {
+        this.slots = new MappedLongs(directory, memory::charge);
+        this.buckets = new MappedLongs(directory, memory::charge);
+        this.newestHours = new MappedLongs(directory, memory::charge);
     }
 
-    /** An entry; its series has no sample behind {@code hour}. */
-    record Ended(int id, long place, int hour, Downsampling.Kind kind) {}
+    /**
+     * An entry; its series has no sample behind {@code hour}.
+     *
+     * @param activeAt the time of the newest sample of a series that left for lack of memory, or the smallest number
+     */
+    record Ended(int id, long place, int hour, Downsampling.Kind kind, long activeAt) {}
 
     static int hourOf(long millis) {
         return (int) Math.max(0, Math.min(HOUR_MAX, millis / Resolution.HOUR.millis()));
@@ -58,9 +75,12 @@ final class EndedSeries {
         return size;
     }
 
-    private void resize(int bucket, int capacity) {
-        memory.add((long) Long.BYTES * (capacity - buckets[bucket].length));
-        buckets[bucket] = capacity == 0 ? EMPTY : Arrays.copyOf(buckets[bucket], capacity);
+    private long get(int slot, int word) {
+        return slots.get((long) WIDTH * slot + word);
+    }
+
+    private void set(int slot, int word, long value) {
+        slots.set((long) WIDTH * slot + word, value);
     }
 
     private void count(int change) {
@@ -69,25 +89,33 @@ final class EndedSeries {
     }
 
     void add(SeriesKey key, Labels labels, Ended ended) {
-        int bucket = key.hashCode() & (BUCKETS - 1);
-        int length = lengths[bucket];
-        if (length == buckets[bucket].length) {
-            resize(bucket, length + WIDTH * (1 + length / WIDTH / 8));
+        int slot = freeSlot;
+        if (slot == 0) {
+            slot = ++lastSlot;
+        } else {
+            freeSlot = (int) get(slot, NEXT);
         }
-        long[] entries = buckets[bucket];
-        int at = length;
-        while (at > 0 && hour(entries, at - WIDTH) > ended.hour()) {
-            at -= WIDTH;
-        }
-        System.arraycopy(entries, at, entries, at + WIDTH, length - at);
-        entries[at] = (long) key.hashCode() << Integer.SIZE | ended.id();
-        entries[at + 1] = ended.place() << PLACE_SHIFT | (long) ended.hour() << KIND_BITS | KINDS.indexOf(ended.kind());
-        entries[at + 2] = 0;
+        long signature = 0;
         for (int i = 0; i < labels.size(); i++) {
-            entries[at + 2] |= signature(labels.name(i), labels.value(i));
+            signature |= signature(labels.name(i), labels.value(i));
         }
-        lengths[bucket] += WIDTH;
+        set(slot, KEY, (long) key.hashCode() << Integer.SIZE | ended.id());
+        set(slot, PLACE, ended.place() << PLACE_SHIFT | (long) ended.hour() << KIND_BITS | KINDS.indexOf(ended.kind()));
+        set(slot, SIGNATURE, signature);
+        set(slot, ACTIVE, ended.activeAt());
+        link(slot);
         count(1);
+        if (size / 2 > bucketCount) {
+            rebuild(id -> true);
+        }
+    }
+
+    private void link(int slot) {
+        int bucket = hash(slot) & (bucketCount - 1);
+        set(slot, NEXT, buckets.get(bucket));
+        buckets.set(bucket, slot);
+        int run = slot / RUN_SLOTS;
+        newestHours.set(run, Math.max(newestHours.get(run), hour(slot)));
     }
 
     private static long signature(String name, String value) {
@@ -99,36 +127,57 @@ final class EndedSeries {
         return (1L << (hash % bits) | 1L << (hash / bits % bits)) << NAME_BITS;
     }
 
-    private static int hour(long[] entries, int at) {
-        return (int) (entries[at + 1] >>> KIND_BITS) & HOUR_MAX;
+    private int hash(int slot) {
+        return (int) (get(slot, KEY) >>> Integer.SIZE);
     }
 
-    private static Ended entry(long[] entries, int at) {
-        Downsampling.Kind kind = KINDS.get((int) entries[at + 1] & ((1 << KIND_BITS) - 1));
-        return new Ended((int) entries[at], entries[at + 1] >>> PLACE_SHIFT, hour(entries, at), kind);
+    private int hour(int slot) {
+        return (int) (get(slot, PLACE) >>> KIND_BITS) & HOUR_MAX;
     }
 
-    /** Removes the entry of {@code key}, if {@code file} confirms one of those with its hash. */
-    Optional<Ended> take(SeriesKey key, SeriesFile file) throws IOException {
-        int bucket = key.hashCode() & (BUCKETS - 1);
-        long[] entries = buckets[bucket];
-        for (int at = lengths[bucket] - WIDTH; at >= 0; at -= WIDTH) {
-            if ((int) (entries[at] >>> Integer.SIZE) != key.hashCode()) {
-                continue;
-            }
-            Ended ended = entry(entries, at);
-            if (file.read(ended.place()).filter(one -> one.key().equals(key)).isPresent()) {
-                lengths[bucket] -= WIDTH;
-                System.arraycopy(entries, at + WIDTH, entries, at, lengths[bucket] - at);
-                count(-1);
-                return Optional.of(ended);
+    private Ended entry(int slot) {
+        long place = get(slot, PLACE);
+        Downsampling.Kind kind = KINDS.get((int) place & ((1 << KIND_BITS) - 1));
+        return new Ended((int) get(slot, KEY), place >>> PLACE_SHIFT, hour(slot), kind, get(slot, ACTIVE));
+    }
+
+    /** The entry of {@code key}, if {@code file} confirms one of those with its hash. */
+    Optional<Ended> find(SeriesKey key, SeriesFile file) throws IOException {
+        int bucket = key.hashCode() & (bucketCount - 1);
+        for (int slot = (int) buckets.get(bucket); slot != 0; slot = (int) get(slot, NEXT)) {
+            if (hash(slot) == key.hashCode()
+                    && file.read(entry(slot).place())
+                            .filter(one -> one.key().equals(key))
+                            .isPresent()) {
+                return Optional.of(entry(slot));
             }
         }
         return Optional.empty();
     }
 
+    /** Removes the entry that {@link #find} has returned. */
+    void remove(SeriesKey key, Ended found) {
+        int bucket = key.hashCode() & (bucketCount - 1);
+        int previous = 0;
+        int slot = (int) buckets.get(bucket);
+        while ((int) get(slot, KEY) != found.id()) {
+            previous = slot;
+            slot = (int) get(slot, NEXT);
+        }
+        if (previous == 0) {
+            buckets.set(bucket, get(slot, NEXT));
+        } else {
+            set(previous, NEXT, get(slot, NEXT));
+        }
+        set(slot, KEY, 0);
+        set(slot, NEXT, freeSlot);
+        freeSlot = slot;
+        count(-1);
+    }
+
     /** Passes on the entries that may pass {@code matchers} and have samples from a time on. */
     void candidates(List<Matcher> matchers, long fromMillis, Consumer<Ended> reader) {
+        checkOpen();
         long mask = 0;
         long wanted = 0;
         for (Matcher matcher : matchers) {
@@ -139,11 +188,13 @@ final class EndedSeries {
             }
         }
         int from = hourOf(fromMillis);
-        for (int bucket = size == 0 ? BUCKETS : 0; bucket < BUCKETS; bucket++) {
-            long[] entries = buckets[bucket];
-            for (int at = lengths[bucket] - WIDTH; at >= 0 && hour(entries, at) >= from; at -= WIDTH) {
-                if ((entries[at + 2] & mask) == wanted) {
-                    reader.accept(entry(entries, at));
+        for (int run = 0; run <= lastSlot / RUN_SLOTS; run++) {
+            if (newestHours.get(run) < from) {
+                continue;
+            }
+            for (int slot = run * RUN_SLOTS; slot <= lastSlot && slot / RUN_SLOTS == run; slot++) {
+                if ((get(slot, SIGNATURE) & mask) == wanted && get(slot, KEY) != 0 && hour(slot) >= from) {
+                    reader.accept(entry(slot));
                 }
             }
         }
@@ -153,31 +204,52 @@ final class EndedSeries {
         candidates(List.of(), 0, reader);
     }
 
-    /** Removes the entries whose ids {@code ids} lacks, and returns their memory. */
-    void retain(BitSet ids) {
-        for (int bucket = 0; bucket < BUCKETS; bucket++) {
-            long[] entries = buckets[bucket];
-            int kept = 0;
-            for (int at = 0; at < lengths[bucket]; at += WIDTH) {
-                if (ids.get((int) entries[at])) {
-                    System.arraycopy(entries, at, entries, kept, WIDTH);
-                    kept += WIDTH;
+    /** Keeps only the entries whose ids pass, closes the gaps, and fits the buckets to their number. */
+    void rebuild(IntPredicate isKept) {
+        checkOpen();
+        int kept = 0;
+        for (int slot = 1; slot <= lastSlot; slot++) {
+            if (get(slot, KEY) != 0 && isKept.test((int) get(slot, KEY))) {
+                kept++;
+                for (int word = 0; word < NEXT; word++) {
+                    set(kept, word, get(slot, word));
                 }
             }
-            count((kept - lengths[bucket]) / WIDTH);
-            lengths[bucket] = kept;
-            resize(bucket, kept);
+        }
+        keepFirst(kept);
+    }
+
+    private void keepFirst(int count) {
+        size = count;
+        lastSlot = count;
+        freeSlot = 0;
+        bucketCount = Integer.highestOneBit(Math.max(1, count));
+        slots.trim(count == 0 ? 0 : WIDTH * (count + 1L));
+        buckets.trim(0);
+        newestHours.trim(0);
+        for (int slot = 1; slot <= count; slot++) {
+            link(slot);
+        }
+    }
+
+    /** Removes all entries, and frees their files. */
+    void close() {
+        isClosed = true;
+        keepFirst(0);
+    }
+
+    /** A query or a compaction that outlasts the store must not take the empty table for the truth. */
+    private void checkOpen() {
+        if (isClosed) {
+            throw new UncheckedIOException(new IOException("the node is stopping"));
         }
     }
 
     /** Gives each entry its offset in a new file. */
     void move(LongUnaryOperator moved) {
-        for (int bucket = 0; bucket < BUCKETS; bucket++) {
-            long[] entries = buckets[bucket];
-            for (int at = 1; at < lengths[bucket]; at += WIDTH) {
-                long place = entries[at] >>> PLACE_SHIFT;
-                entries[at] += (moved.applyAsLong(place) - place) << PLACE_SHIFT;
-            }
+        for (int slot = 1; slot <= lastSlot; slot++) {
+            long place = get(slot, PLACE) >>> PLACE_SHIFT;
+            set(slot, PLACE, get(slot, PLACE) + ((moved.applyAsLong(place) - place) << PLACE_SHIFT));
         }
     }
 }

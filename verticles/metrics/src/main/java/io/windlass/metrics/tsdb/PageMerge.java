@@ -22,6 +22,10 @@ import java.util.Set;
  * to which they add something.
  */
 final class PageMerge {
+    /** The series or samples that are stored together, so that a seal can free their memory within a page. */
+    private static final int SLICE = 1_024;
+
+    private final SampleStore store;
     private final StoreReader reader;
     private final SeriesCatalog catalog;
     private final SampleBatch raw;
@@ -29,11 +33,12 @@ final class PageMerge {
 
     private boolean isRollup;
 
-    /** Prepares to put raw samples into {@code raw}, and to give rollups to the head. */
-    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleBatch raw) {
+    /** Prepares to put raw samples into {@code store}, and to give rollups to the head. */
+    PageMerge(StoreReader reader, SeriesCatalog catalog, SampleStore store, Arrival memory) {
         this.reader = reader;
         this.catalog = catalog;
-        this.raw = raw;
+        this.store = store;
+        this.raw = store.batch(memory).exempt();
     }
 
     /** Reads a page from its day on, without the samples of the deletions that its sender has missed. */
@@ -42,26 +47,33 @@ final class PageMerge {
         Resolution sent = Resolution.of(page.text()).orElseThrow();
         long interval = Math.max(sent.millis(), reader.resolution(day).millis());
         isRollup = sent != Resolution.RAW;
-        Map<Labels, SampleList> all = new LinkedHashMap<>();
-        while (page.remaining() > 0) {
+        Map<Tombstone, List<Matcher>> deletions = new LinkedHashMap<>();
+        missed.forEach(one -> deletions.put(one, one.matchers()));
+        for (int count = 1; page.remaining() > 0; count++) {
             byte[] key = page.raw(page.u32());
             SampleList theirs = new SampleList(0);
             new ChunkCursor(ByteBuffer.wrap(page.raw(page.u32())))
                     .readAll(Long.MIN_VALUE, Long.MAX_VALUE, new SampleBudget(Long.MAX_VALUE), theirs);
-            all.put(new SeriesKey(key, 0, key.length).labels(), theirs);
+            Labels labels = new SeriesKey(key, 0, key.length).labels();
+            for (Map.Entry<Tombstone, List<Matcher>> deletion : deletions.entrySet()) {
+                if (deletion.getValue().stream().allMatch(each -> each.matches(labels))) {
+                    Tombstone one = deletion.getKey();
+                    theirs = BlockMerge.erased(
+                            theirs, new Erasure(new BitSet(), one.fromMillis(), one.toMillis()), sent);
+                }
+            }
+            if (theirs.size() > 0) {
+                merge(labels, theirs, interval == 0 ? Resolution.MINUTE.millis() : interval);
+            }
+            if (count % SLICE == 0 || raw.size() >= SLICE) {
+                store.addCopies(raw);
+                raw.reset();
+            }
         }
-        for (Tombstone one : missed) {
-            List<Matcher> matchers = one.matchers();
-            Erasure range = new Erasure(new BitSet(), one.fromMillis(), one.toMillis());
-            all.replaceAll((labels, samples) -> matchers.stream().allMatch(each -> each.matches(labels))
-                    ? BlockMerge.erased(samples, range, sent)
-                    : samples);
-        }
-        all.values().removeIf(samples -> samples.size() == 0);
-        all.forEach((labels, theirs) -> merge(labels, theirs, interval == 0 ? Resolution.MINUTE.millis() : interval));
         if (!rollups.isEmpty()) {
             head.adopt(day, sent, rollups);
         }
+        store.addCopies(raw);
     }
 
     private void merge(Labels labels, SampleList theirs, long interval) {

@@ -22,6 +22,7 @@ public final class SampleBatch {
     private final Arrival arrival;
     private final boolean isOwn;
     private final BitSet late = new BitSet();
+    private int exemptFrom;
     private boolean hasRetired;
     private StoredSeries[] series = new StoredSeries[256];
     private long[] times = new long[256];
@@ -35,6 +36,7 @@ public final class SampleBatch {
         this.store = store;
         this.arrival = arrival;
         this.isOwn = isOwn;
+        this.exemptFrom = isOwn ? 0 : Integer.MAX_VALUE;
     }
 
     /**
@@ -97,25 +99,57 @@ public final class SampleBatch {
     private StoredSeries passing(Labels labels) {
         SeriesKey key = SeriesKey.of(labels);
         key.checkLength();
-        long bytes = SeriesIndex.bytesOf(key, labels);
-        arrival.take(bytes);
-        passingBytes += bytes;
         StoredSeries made = new StoredSeries(0, key, labels);
         made.isGone = true;
+        countPassing(made);
         return made;
+    }
+
+    private void countPassing(StoredSeries made) {
+        long bytes = SeriesIndex.bytesOf(made.key, made.labels) - SeriesHead.PREPAID_BYTES;
+        arrival.take(bytes);
+        passingBytes += bytes;
     }
 
     private Optional<StoredSeries> make(Labels labels) {
         if (!store.room.keepsSamples()) {
             return Optional.of(passing(labels));
         }
-        Optional<StoredSeries> made = store.make(labels, isOwn);
-        if (made.isPresent() || hasRetired) {
-            return made;
+        if (isExempt(size)) {
+            return store.make(labels, true);
+        }
+        Optional<StoredSeries> made = store.make(labels, false);
+        if (made.isEmpty() && retireOnce()) {
+            made = store.make(labels, false);
+        }
+        // No holder bounds these, and no seal frees them while the batch has them.
+        made.filter(StoredSeries::isCached).ifPresent(this::countPassing);
+        return made;
+    }
+
+    private boolean retireOnce() {
+        if (hasRetired) {
+            return false;
         }
         hasRetired = true;
         store.retireEnded();
-        return store.make(labels, isOwn);
+        return true;
+    }
+
+    /** Whether the store has a series or would make it now; {@code key} encodes {@code labels}. */
+    public boolean admits(byte[] key, Labels labels) {
+        SeriesKey wanted = new SeriesKey(key, 0, key.length);
+        return isExempt(size) || store.admits(wanted, labels) || (retireOnce() && store.admits(wanted, labels));
+    }
+
+    /** Lets no limit refuse the series of all further samples. */
+    public SampleBatch exempt() {
+        exemptFrom = Math.min(exemptFrom, size);
+        return this;
+    }
+
+    boolean isExempt(int index) {
+        return index >= exemptFrom;
     }
 
     /** Finds or makes the series of a part of a native histogram. */

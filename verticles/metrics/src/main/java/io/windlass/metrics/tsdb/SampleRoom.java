@@ -1,6 +1,9 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.FreeMemory;
+import io.windlass.kernel.ports.memory.PartMemory;
+import io.windlass.kernel.ports.memory.SystemMemory;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Comparator;
@@ -14,30 +17,21 @@ import java.util.function.BooleanSupplier;
 /**
  * The memory and the disk of the stores of all tenants. Thread-safe.
  *
- * <p>Labels, heads, metadata and forwarding have fixed shares of the memory for series, so that
- * none of them stops another. Samples on their way in use what is free. So do the node's own
- * series, which no limit of a tenant refuses.
+ * <p>Series, targets and metadata are lasting data. Heads are caches, which are sealed when they take more than the
+ * memory that is still free. Samples on their way in or out borrow free memory.
  */
 public final class SampleRoom {
-    static final int LABELS_PERCENT = 40;
-    private static final int HEADS_PERCENT = 35;
-    private static final int FORWARDING_PERCENT = 10;
-    private static final int METADATA_PERCENT = 5;
-    private static final int OWN_PERCENT = 5;
-    private static final int ARRIVING_PERCENT = 45;
-
-    /** The labels of a series that has many. */
-    private static final int SERIES_BYTES = 2_048;
-
     private static final String ADVICE = ": delete series, shorten the retention, or make room";
 
     final LongAdder refused = new LongAdder();
 
+    private final SystemMemory memory;
     private final MemoryPool all;
-    private final MemoryPool labels;
-    private final MemoryPool heads;
-    private final MemoryPool forwarding;
-    private final MemoryPool metadata;
+
+    /** The bytes that work gets on a full node, so that known series go on. */
+    private final long floor;
+
+    private final MemoryPool caches;
     private final MemoryPool arriving;
     private final BooleanSupplier hasDiskRoom;
     private final Set<StoreHead> stores = ConcurrentHashMap.newKeySet();
@@ -45,27 +39,22 @@ public final class SampleRoom {
     private volatile boolean keepsSamples = true;
 
     /**
-     * Divides the memory.
+     * Draws on the part for series.
      *
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
-    public SampleRoom(MemoryPool series, BooleanSupplier hasDiskRoom) {
-        this.all = series;
-        this.labels = series.share(percent(LABELS_PERCENT));
-        this.heads = series.share(percent(HEADS_PERCENT));
-        this.forwarding = series.share(percent(FORWARDING_PERCENT));
-        this.metadata = series.share(percent(METADATA_PERCENT));
-        this.arriving = series.share(percent(ARRIVING_PERCENT));
+    public SampleRoom(PartMemory series, BooleanSupplier hasDiskRoom) {
+        this.memory = series.of("metrics");
+        this.all = series.pool();
+        this.floor = Math.min(all.reserve(), all.limit() / 16);
+        this.caches = all.share(all.limit());
+        this.arriving = all.share(2 * floor, all.limit() / 2);
         this.hasDiskRoom = hasDiskRoom;
     }
 
     /** The room of stores outside a node. */
     public static SampleRoom unlimited() {
-        return new SampleRoom(new MemoryPool("series", Long.MAX_VALUE), () -> true);
-    }
-
-    private long percent(int percent) {
-        return all.limit() / 100 * percent;
+        return new SampleRoom(PartMemory.alone("series", Long.MAX_VALUE), () -> true);
     }
 
     /** Lets the stores pass new samples to their listeners, and keep neither them nor their series. */
@@ -77,14 +66,14 @@ public final class SampleRoom {
         return keepsSamples;
     }
 
-    /** The memory for samples on their way to another store. */
-    public MemoryPool forwarding() {
-        return forwarding;
+    /** Creates a share for a queue of messages from or to other stores. */
+    public MemoryPool newBuffers() {
+        return all.share(floor / 2, all.limit() / 8);
     }
 
-    /** The memory for the types and help texts of metrics. */
-    public MemoryPool metadata() {
-        return metadata;
+    /** The lasting data of all tenants. */
+    public SystemMemory memory() {
+        return memory;
     }
 
     /** The memory for samples on their way in. */
@@ -102,17 +91,23 @@ public final class SampleRoom {
         return new Arrival(arriving, () -> wasShort.set(true));
     }
 
-    Allowance labels(int tenant) {
-        return new Allowance(labels, tenant);
+    SeriesMemory newMemory(int tenant) {
+        return new SeriesMemory(memory, caches, tenant);
     }
 
-    Allowance heads(int tenant) {
-        return new Allowance(heads, tenant);
+    /** Whether heads should be sealed in the background. */
+    boolean isTight() {
+        return caches.used() > Math.max(floor / 2, all.free());
     }
 
-    /** The bytes by which the node's own samples may exceed the share of heads. */
-    long ownBytes() {
-        return percent(OWN_PERCENT);
+    /** Whether writers must wait for a seal. The node's own samples go on a little longer. */
+    boolean isFull(boolean isOwn) {
+        long bytes = caches.used() - (isOwn ? floor : 0);
+        return bytes > floor && bytes / 3 > all.free();
+    }
+
+    int storeCount() {
+        return stores.size();
     }
 
     public boolean hasDiskRoom() {
@@ -133,9 +128,7 @@ public final class SampleRoom {
 
     /** The reason why new series are refused for lack of memory; empty if they are taken. */
     public Optional<String> memoryRefusal() {
-        return labels.limit() - labels.used() < SERIES_BYTES
-                ? Optional.of(labels.shortage() + "; or delete series")
-                : Optional.empty();
+        return memory.shortage();
     }
 
     Optional<String> diskRefusal() {
@@ -156,7 +149,7 @@ public final class SampleRoom {
         stores.remove(head);
     }
 
-    /** The head that holds the most memory. */
+    /** The head that frees the most memory by a seal. */
     Optional<StoreHead> largest() {
         return stores.stream().max(Comparator.comparingLong(StoreHead::bytes));
     }
@@ -168,10 +161,16 @@ public final class SampleRoom {
         }
     }
 
-    /** Seals a large head if samples on their way in have found no memory since the last call. */
+    /** Seals heads whose memory is needed by samples on their way in, by new series or by other systems. */
     void relieve() {
         if (wasShort.getAndSet(false)) {
-            largest().ifPresent(head -> head.relieve(() -> head.bytes() > heads.limit() / 8));
+            largest().ifPresent(head -> head.relieve(() -> head.bytes() > floor / 2));
+        }
+        for (int i = 0; i < storeCount() && isTight(); i++) {
+            largest().ifPresent(head -> head.relieve(this::isTight));
+        }
+        if (memory.part().isShort(FreeMemory.UNLIMITED)) {
+            retireEnded();
         }
     }
 }

@@ -35,8 +35,7 @@ public final class SampleStore implements SampleSource, Closeable {
     private final LongSupplier clock;
     private final RetentionFile retention;
     final SampleRoom room;
-    private final Allowance labels;
-    private final Allowance samples;
+    private final SeriesMemory memory;
     private final SeriesCatalog catalog;
     private final Blocks blocks;
     private final StoreHead head;
@@ -60,23 +59,22 @@ public final class SampleStore implements SampleSource, Closeable {
         Files.createDirectories(directory);
         this.clock = clock;
         this.room = room;
-        this.labels = room.labels(tenant);
-        this.samples = room.heads(tenant);
+        this.memory = room.newMemory(tenant);
         this.retention = new RetentionFile(directory, usual);
         this.blocks = Blocks.open(directory);
         // A full disk fails every attempt to open, and none may leave anything behind.
         Attempts.Work undo = blocks::unmapAll;
         try {
-            SeriesCatalog opened = new SeriesCatalog(directory, lock, blocks, seriesMax, labels, clock);
+            SeriesCatalog opened = new SeriesCatalog(directory, lock, blocks, seriesMax, memory, clock);
             undo = () -> {
                 blocks.unmapAll();
                 opened.close();
             };
             this.catalog = opened;
             blocks.countSetAside();
-            this.head = new StoreHead(directory, lock, catalog, blocks, room, samples, clock);
+            this.head = new StoreHead(directory, lock, catalog, blocks, room, memory, clock);
         } catch (IOException | RuntimeException failure) {
-            releaseMemory();
+            memory.close();
             undo.run();
             throw failure;
         }
@@ -115,9 +113,18 @@ public final class SampleStore implements SampleSource, Closeable {
         return catalog.index().find(key);
     }
 
-    /** Finds or creates a series; empty if the tenant is at a limit. */
-    Optional<StoredSeries> make(Labels of, boolean isOwn) {
-        return catalog.make(of, isOwn);
+    /** Finds or creates a series; empty if its tenant or its holder is at a limit. */
+    Optional<StoredSeries> make(Labels of, boolean isExempt) {
+        return catalog.make(of, isExempt);
+    }
+
+    boolean admits(SeriesKey key, Labels labels) {
+        return !room.keepsSamples() || catalog.admits(key, labels);
+    }
+
+    /** The memory of the store, in which scrapes count their caches too. */
+    public SeriesMemory memory() {
+        return memory;
     }
 
     /** Takes ended series of any tenant out of memory, if that is what new series lack. */
@@ -125,23 +132,6 @@ public final class SampleStore implements SampleSource, Closeable {
         if (catalog.isBelowSeriesMax()) {
             room.retireEnded();
         }
-    }
-
-    /**
-     * Counts a cache of labels outside the store in the memory for labels.
-     *
-     * @param bytes negative to return them
-     * @param isOwn whether it belongs to the node's own metrics, and always fits
-     * @throws WireException if they do not fit
-     */
-    public void countCache(long bytes, boolean isOwn) {
-        if (bytes > 0 && !isOwn && !labels.fits(bytes)) {
-            room.retireEnded();
-            if (!labels.fits(bytes)) {
-                throw new WireException(cardinality().refusal());
-            }
-        }
-        labels.add(bytes);
     }
 
     /** Sets the listener that gets each batch after it is stored. */
@@ -191,9 +181,9 @@ public final class SampleStore implements SampleSource, Closeable {
                 if (time < rawFrom) {
                     backfilledAt = now;
                 }
-                Optional<StoredSeries> series = present(batch.series(i), isOwn);
+                Optional<StoredSeries> series = present(batch.series(i), batch.isExempt(i));
                 boolean isLate = series.isPresent() && time <= series.get().last;
-                if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, isOwn)) {
+                if (series.isEmpty() || !catalog.admit(series.get(), time, value, now, batch.isExempt(i))) {
                     refused++;
                 } else if (head.add(series.get(), time, value, isOwn)) {
                     batch.add(series.get(), time, value, isLate);
@@ -207,8 +197,8 @@ public final class SampleStore implements SampleSource, Closeable {
     }
 
     /** A series that has left memory since it was looked up comes back, if there is room. */
-    private Optional<StoredSeries> present(StoredSeries known, boolean isOwn) {
-        return known.isGone ? find(known.key).or(() -> make(known.labels, isOwn)) : Optional.of(known);
+    private Optional<StoredSeries> present(StoredSeries known, boolean isExempt) {
+        return known.isGone ? find(known.key).or(() -> make(known.labels, isExempt)) : Optional.of(known);
     }
 
     /** Throws a {@link NoRoomException} if samples would be refused, before they are unpacked. */
@@ -382,13 +372,8 @@ public final class SampleStore implements SampleSource, Closeable {
             try (head) {
                 catalog.close();
             } finally {
-                releaseMemory();
+                memory.close();
             }
         }
-    }
-
-    private void releaseMemory() {
-        labels.releaseAll();
-        samples.releaseAll();
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;
@@ -30,6 +31,10 @@ import java.util.function.LongSupplier;
  * </pre>
  *
  * <p>A series keeps its id as long as it has samples. Only active series count against the limit.
+ *
+ * <p>Some series are stored although their holder has no room: {@code up}, the node's own, and those that another node
+ * or an earlier run has admitted. They are only cached: each seal moves them to {@link EndedSeries}, and their next
+ * sample brings them back.
  */
 final class SeriesCatalog implements Closeable {
     /** A series without a sample of this age has ended. */
@@ -42,7 +47,7 @@ final class SeriesCatalog implements Closeable {
 
     private final Object lock;
     private final int seriesMax;
-    private final Allowance memory;
+    private final SeriesMemory memory;
     private final LongSupplier clock;
     private final SeriesIndex index;
     private final EndedSeries retired;
@@ -53,22 +58,27 @@ final class SeriesCatalog implements Closeable {
     private long sweptAt;
 
     /** Opens all series, also beyond the limits. Those with samples in the log come into memory. */
-    SeriesCatalog(Path directory, Object lock, Blocks blocks, int seriesMax, Allowance memory, LongSupplier clock)
+    SeriesCatalog(Path directory, Object lock, Blocks blocks, int seriesMax, SeriesMemory memory, LongSupplier clock)
             throws IOException {
         this.lock = lock;
         this.seriesMax = seriesMax;
         this.memory = memory;
         this.clock = clock;
         this.index = new SeriesIndex(memory);
-        this.retired = new EndedSeries(memory);
+        this.retired = new EndedSeries(directory, memory);
         this.sweptAt = clock.getAsLong();
-        memory.add(STORE_BYTES);
+        memory.charge(STORE_BYTES);
         BitSet logged = WriteAheadLog.series(directory);
         NewestSamples newest = new NewestSamples(blocks.all());
         // Samples may outlast the record of their series, and must not become those of another.
         nextId = Math.max(logged.length(), blocks.lastSeries() + 1);
-        this.file =
-                SeriesFile.open(directory.resolve("series"), entry -> restore(entry, logged.get(entry.id()), newest));
+        try {
+            this.file = SeriesFile.open(
+                    directory.resolve("series"), entry -> restore(entry, logged.get(entry.id()), newest));
+        } catch (IOException | RuntimeException failure) {
+            retired.close();
+            throw failure;
+        }
     }
 
     private void restore(SeriesFile.Entry entry, boolean isLogged, NewestSamples newest) {
@@ -78,20 +88,24 @@ final class SeriesCatalog implements Closeable {
             return;
         }
         Labels labels = entry.key().labels();
-        Ended ended =
-                new Ended(id, entry.place(), EndedSeries.hourOf(newest.endOfDay(id)), Downsampling.Kind.of(labels));
-        OptionalLong last = isLogged || !memory.fits(0)
-                ? OptionalLong.empty()
-                : newest.activeAt(id, clock.getAsLong() - SILENCE_MILLIS);
-        if (isLogged || last.isPresent()) {
-            activate(entry.key(), labels, ended).last = last.orElse(Long.MIN_VALUE);
+        OptionalLong last = isLogged ? OptionalLong.empty() : newest.activeAt(id, clock.getAsLong() - SILENCE_MILLIS);
+        int hour = EndedSeries.hourOf(newest.endOfDay(id));
+        Ended ended = new Ended(id, entry.place(), hour, Downsampling.Kind.of(labels), last.orElse(Long.MIN_VALUE));
+        Optional<Holder> holder = isLogged || last.isPresent() ? holderWithRoom(labels) : Optional.empty();
+        if (isLogged || holder.isPresent()) {
+            activate(entry.key(), labels, ended, holder);
         } else {
             retired.add(entry.key(), labels, ended);
         }
     }
 
-    private StoredSeries activate(SeriesKey key, Labels labels, Ended stored) {
-        StoredSeries series = index.add(stored.id(), key, labels);
+    private Optional<Holder> holderWithRoom(Labels labels) {
+        return Optional.of(memory.holderOf(labels)).filter(memory::admits);
+    }
+
+    private StoredSeries activate(SeriesKey key, Labels labels, Ended stored, Optional<Holder> holder) {
+        StoredSeries series = index.add(stored.id(), key, labels, holder.orElse(SeriesMemory.CACHE));
+        series.last = stored.activeAt();
         series.place = stored.place();
         series.hour = stored.hour();
         active.incrementAndGet();
@@ -112,25 +126,51 @@ final class SeriesCatalog implements Closeable {
     }
 
     /**
-     * Finds, revives or creates a series; empty if the tenant is at a limit.
+     * Finds, revives or creates a series; empty if its tenant or its holder is at a limit.
      *
-     * @param isOwn whether it is one of the node's own, which no limit refuses
+     * @param isExempt whether no limit refuses it
      * @throws WireException if its labels are too long
      */
-    Optional<StoredSeries> make(Labels labels, boolean isOwn) {
+    Optional<StoredSeries> make(Labels labels, boolean isExempt) {
         SeriesKey key = SeriesKey.of(labels);
         key.checkLength();
         synchronized (lock) {
             Optional<StoredSeries> known = index.find(key);
-            if (known.isPresent() || !(isOwn || (hasPlace() && memory.fits(SeriesIndex.bytesOf(key, labels))))) {
+            if (known.isPresent()) {
                 return known;
             }
-            try {
-                Ended stored = retired.take(key, file).orElseGet(() -> create(key, labels));
-                return Optional.of(activate(key, labels, stored));
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
+            Optional<Holder> holder = holderWithRoom(labels);
+            Optional<Ended> stored = findRetired(key);
+            if (!isExempt && !admitsNew(labels, holder) && !isActive(stored)) {
+                return Optional.empty();
             }
+            stored.ifPresent(found -> retired.remove(key, found));
+            return Optional.of(activate(key, labels, stored.orElseGet(() -> create(key, labels)), holder));
+        }
+    }
+
+    /** Whether {@link #make} would return a series now. */
+    boolean admits(SeriesKey key, Labels labels) {
+        synchronized (lock) {
+            return index.find(key).isPresent()
+                    || admitsNew(labels, holderWithRoom(labels))
+                    || isActive(findRetired(key));
+        }
+    }
+
+    private boolean admitsNew(Labels labels, Optional<Holder> holder) {
+        return hasPlace() && (holder.isPresent() || labels.get(Labels.METRIC).equals("up"));
+    }
+
+    private boolean isActive(Optional<Ended> stored) {
+        return stored.isPresent() && stored.get().activeAt() >= clock.getAsLong() - SILENCE_MILLIS;
+    }
+
+    private Optional<Ended> findRetired(SeriesKey key) {
+        try {
+            return retired.find(key, file);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
@@ -147,14 +187,10 @@ final class SeriesCatalog implements Closeable {
         }
     }
 
-    boolean isOverMemory() {
-        return !memory.fits(0);
-    }
-
     private Ended create(SeriesKey key, Labels labels) {
         int id = nextId;
         nextId = Math.incrementExact(id);
-        return new Ended(id, file.add(id, key), 0, Downsampling.Kind.of(labels));
+        return new Ended(id, file.add(id, key), 0, Downsampling.Kind.of(labels), Long.MIN_VALUE);
     }
 
     private boolean hasPlace() {
@@ -202,11 +238,7 @@ final class SeriesCatalog implements Closeable {
                 return;
             }
             for (StoredSeries series : index.unordered()) {
-                long last = series.last;
-                for (StoredSeries part : series.parts.values()) {
-                    last = Math.max(last, part.last);
-                }
-                if (last < now - SILENCE_MILLIS) {
+                if (series.newest() < now - SILENCE_MILLIS) {
                     mark(series, true);
                 }
             }
@@ -219,19 +251,20 @@ final class SeriesCatalog implements Closeable {
         return index.size() - active.get() > index.size() / 16;
     }
 
-    /** Takes the ended series whose samples are all in blocks out of memory. */
+    /** Takes the ended and the cached series whose samples are all in blocks out of memory. */
     void retire() throws IOException {
         synchronized (lock) {
             file.write();
             List<StoredSeries> gone = index.unordered().stream()
-                    .filter(series -> series.isEnded && !series.isHeld())
+                    .filter(series -> (series.isEnded || series.isCached()) && !series.isHeld())
                     .toList();
             for (StoredSeries series : gone) {
                 int hour = Math.max(series.hour, EndedSeries.hourOf(series.last));
+                long activeAt = series.isEnded ? Long.MIN_VALUE : series.newest();
                 retired.add(
                         series.key,
                         series.labels,
-                        new Ended(series.id, series.place, hour, Downsampling.Kind.of(series.labels)));
+                        new Ended(series.id, series.place, hour, Downsampling.Kind.of(series.labels), activeAt));
             }
             retirements.incrementAndGet();
             remove(gone);
@@ -259,7 +292,7 @@ final class SeriesCatalog implements Closeable {
             remove(index.unordered().stream()
                     .filter(series -> !used.get(series.id) && !series.isHeld())
                     .toList());
-            retired.retain(used);
+            retired.rebuild(used::get);
             index.unordered().forEach(series -> used.set(series.id));
             if (file.size() > index.size() + retired.size()) {
                 rewrite(used);
@@ -271,7 +304,7 @@ final class SeriesCatalog implements Closeable {
     void salvage() throws IOException {
         synchronized (lock) {
             BitSet sound = file.mend(index.unordered());
-            retired.retain(sound);
+            retired.rebuild(sound::get);
             rewrite(sound);
         }
     }
@@ -335,6 +368,7 @@ final class SeriesCatalog implements Closeable {
 
     @Override
     public void close() throws IOException {
+        retired.close();
         file.close();
     }
 }

@@ -16,7 +16,10 @@ final class SeriesHead {
     private static final int TAIL_SAMPLES = 16;
 
     /** This object and the headers of its arrays. */
-    private static final int OBJECT_BYTES = 88;
+    private static final int OBJECT_BYTES = SeriesMemory.objects(88);
+
+    /** A head of four samples is part of the size of a series, so that a full node does not seal after each sample. */
+    static final int PREPAID_BYTES = OBJECT_BYTES + 4 * 2 * Long.BYTES;
 
     private static final byte[] NO_CHUNKS = {};
 

@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,30 +23,30 @@ import java.util.function.Supplier;
  * is found without a lock.
  */
 final class SeriesIndex {
-    /** The memory of a series beside its labels: its objects, and its entry in the map. */
-    private static final int SERIES_BYTES = 200;
+    /** The memory of a series beside its labels: its objects, its entry in the map, and a short head. */
+    private static final int SERIES_BYTES = SeriesMemory.objects(208) + SeriesHead.PREPAID_BYTES;
 
     /** The memory of a distinct label name, or of a histogram part's entry in its whole. */
-    private static final int MAP_BYTES = 168;
+    private static final int MAP_BYTES = SeriesMemory.objects(216);
 
     /** The memory of a label beside its text: three references. */
-    private static final int LABEL_BYTES = 16;
+    private static final int LABEL_BYTES = SeriesMemory.objects(16);
 
-    /** The memory of a distinct label value beside its text: strings, a map entry and a list. */
-    private static final int VALUE_BYTES = 192;
+    /** The memory of a distinct label value beside its text: a string, a map entry and a list. */
+    private static final int VALUE_BYTES = SeriesMemory.objects(144);
 
     private static final Comparator<StoredSeries> BY_ID = Comparator.comparingInt(series -> series.id);
 
     private final Map<SeriesKey, StoredSeries> byKey = new ConcurrentHashMap<>();
 
-    /** The series of each value of each label, the oldest first. */
-    private final Map<String, Map<String, List<StoredSeries>>> byLabel = new TreeMap<>();
+    /** The series of each value of each label, the oldest first. Its holder pays for the value. */
+    private final NavigableMap<String, Map<String, List<StoredSeries>>> byLabel = new TreeMap<>();
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
-    private final Allowance memory;
+    private final SeriesMemory memory;
 
     /** An empty index whose bytes count in {@code memory}. */
-    SeriesIndex(Allowance memory) {
+    SeriesIndex(SeriesMemory memory) {
         this.memory = memory;
     }
 
@@ -60,21 +62,24 @@ final class SeriesIndex {
     }
 
     /** Adds a series that the index lacks, also beyond the limit of its memory. */
-    StoredSeries add(int id, SeriesKey key, Labels labels) {
+    StoredSeries add(int id, SeriesKey key, Labels labels, Holder holder) {
         lock.writeLock().lock();
         try {
             Labels shared = shared(labels);
             StoredSeries series = new StoredSeries(id, key, shared);
+            series.holder = holder;
             long bytes = bytesOf(key, labels);
             for (int i = 0; i < shared.size(); i++) {
                 Map<String, List<StoredSeries>> values =
                         byLabel.computeIfAbsent(shared.name(i), name -> new HashMap<>());
-                bytes += values.isEmpty() ? MAP_BYTES : 0;
+                if (values.isEmpty()) {
+                    memory.charge(bytesOfName(shared.name(i)));
+                }
                 List<StoredSeries> postings = values.computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
-                bytes += postings.isEmpty() ? bytesOf(shared.name(i), shared.value(i)) : 0;
+                bytes += postings.isEmpty() ? bytesOfValue(shared.value(i)) : 0;
                 postings.add(series);
             }
-            memory.add(bytes);
+            memory.charge(holder, bytes);
             byKey.put(key, series);
             return series;
         } finally {
@@ -86,19 +91,13 @@ final class SeriesIndex {
     private Labels shared(Labels labels) {
         String[] pairs = new String[2 * labels.size()];
         for (int i = 0; i < labels.size(); i++) {
-            pairs[2 * i] = labels.name(i);
-            pairs[2 * i + 1] = labels.value(i);
-            List<StoredSeries> others =
-                    byLabel.getOrDefault(labels.name(i), Map.of()).get(labels.value(i));
-            if (others != null) {
-                Labels known = others.get(0).labels;
-                for (int j = 0; j < known.size(); j++) {
-                    if (known.name(j).equals(labels.name(i))) {
-                        pairs[2 * i] = known.name(j);
-                        pairs[2 * i + 1] = known.value(j);
-                    }
-                }
-            }
+            String name = labels.name(i);
+            var known = byLabel.ceilingEntry(name);
+            boolean isKnown = known != null && known.getKey().equals(name);
+            List<StoredSeries> others = isKnown ? known.getValue().get(labels.value(i)) : null;
+            pairs[2 * i] = isKnown ? known.getKey() : name;
+            pairs[2 * i + 1] =
+                    others == null ? labels.value(i) : others.get(0).labels.get(name);
         }
         return Labels.of(pairs);
     }
@@ -111,8 +110,12 @@ final class SeriesIndex {
                 + (HistogramParts.isPart(labels) ? MAP_BYTES : 0);
     }
 
-    private static long bytesOf(String name, String value) {
-        return (long) VALUE_BYTES + name.length() + value.length();
+    private static long bytesOfName(String name) {
+        return MAP_BYTES + SeriesMemory.text(name);
+    }
+
+    private static long bytesOfValue(String value) {
+        return VALUE_BYTES + SeriesMemory.text(value);
     }
 
     /** Removes series in one pass over the index, and marks them as gone. */
@@ -125,12 +128,10 @@ final class SeriesIndex {
             for (StoredSeries series : gone) {
                 series.isGone = true;
                 byKey.remove(series.key, series);
-                memory.add(-bytesOf(series.key, series.labels));
+                memory.charge(series.holder, -bytesOf(series.key, series.labels));
             }
             byLabel.forEach(this::removeGone);
-            int names = byLabel.size();
             byLabel.values().removeIf(Map::isEmpty);
-            memory.add((long) MAP_BYTES * (byLabel.size() - names));
             // A hash table never shrinks.
             byLabel.replaceAll((name, values) -> new HashMap<>(values));
         } finally {
@@ -140,13 +141,20 @@ final class SeriesIndex {
 
     private void removeGone(String name, Map<String, List<StoredSeries>> values) {
         values.replaceAll((value, postings) -> {
+            Holder payer = postings.get(0).holder;
             if (!postings.removeIf(series -> series.isGone)) {
                 return postings;
             }
-            memory.add(postings.isEmpty() ? -bytesOf(name, value) : 0);
+            memory.charge(payer, -bytesOfValue(value));
+            if (!postings.isEmpty()) {
+                memory.charge(postings.get(0).holder, bytesOfValue(value));
+            }
             return new ArrayList<>(postings);
         });
         values.values().removeIf(List::isEmpty);
+        if (values.isEmpty()) {
+            memory.charge(-bytesOfName(name));
+        }
     }
 
     /** All series, in no order. */

@@ -21,6 +21,7 @@ import java.util.TreeSet;
  */
 public final class StoreCatchUp {
     private static final int PAGE_SAMPLES = 250_000;
+    private static final int PAGE_SAMPLES_MIN = 10_000;
 
     /** The memory of a sample on either side, in a page that has twice its share of them. */
     private static final int SAMPLE_BYTES = 200;
@@ -116,7 +117,8 @@ public final class StoreCatchUp {
     /** Reads a page of the samples that have arrived from {@code sinceMillis} on, and of others. */
     public StorePage read(long sinceMillis, StorePage.Cursor cursor) throws IOException {
         Set<Tombstone> applied = tombstones(List.of());
-        long samplesMax = Math.min(PAGE_SAMPLES, room.arriving().limit() / SAMPLE_BYTES);
+        long samplesMax = Math.min(
+                PAGE_SAMPLES, Math.max(PAGE_SAMPLES_MIN, room.arriving().free() / SAMPLE_BYTES));
         return new PageWriter(reader, catalog, sinceMillis, samplesMax)
                 .write(cursor, head.changedDay(sinceMillis, cursor.day()), retention, applied);
     }
@@ -143,12 +145,7 @@ public final class StoreCatchUp {
                 exchange(page.list((flags & StorePage.TOMBSTONES) == 0 ? 0 : page.u32(), Tombstone::read));
         store.checkRoom();
         try (Arrival memory = room.arrivalOfCopies()) {
-            SampleBatch raw = store.batch(memory);
-            new PageMerge(reader, catalog, raw).merge(page, head, missed);
-            store.addCopies(raw);
-        }
-        if (catalog.isOverMemory()) {
-            room.retireEnded();
+            new PageMerge(reader, catalog, store, memory).merge(page, head, missed);
         }
     }
 }

@@ -27,7 +27,12 @@ import java.util.function.LongSupplier;
  */
 final class StoreHead implements Closeable {
     private static final long SEAL_MILLIS = 1_800_000;
-    private static final int SAMPLES_MAX = 1 << 24;
+
+    /** The samples that make a seal due: 16 a series, within these bounds. Twice the maximum still fits a block. */
+    private static final int SAMPLES_MIN = 1 << 24;
+
+    private static final int SAMPLES_MAX = 3 << 24;
+    private static final int SAMPLES_PER_SERIES = 16;
     private static final int WAITING_BYTES = 1 << 17;
 
     /** A block takes an eighth of the disk of a log, so a full disk gains by sealing this much. */
@@ -40,7 +45,7 @@ final class StoreHead implements Closeable {
     private final SeriesCatalog catalog;
     private final Blocks blocks;
     private final SampleRoom room;
-    private final Allowance memory;
+    private final SeriesMemory memory;
     private final LongSupplier clock;
     private final WriteAheadLog log;
     private final Bits scratch = new Bits();
@@ -52,6 +57,8 @@ final class StoreHead implements Closeable {
     private long lastDay = Long.MIN_VALUE;
     private long samples;
     private long sealedSamples;
+    private long headBytes;
+    private long cachedBytes;
     private long sealedBytes;
     private long sealedAt;
     private List<StoredSeries> sealed = List.of();
@@ -67,7 +74,7 @@ final class StoreHead implements Closeable {
             SeriesCatalog catalog,
             Blocks blocks,
             SampleRoom room,
-            Allowance memory,
+            SeriesMemory memory,
             LongSupplier clock)
             throws IOException {
         this.lock = lock;
@@ -86,6 +93,15 @@ final class StoreHead implements Closeable {
                 keep(series, time, value);
             }
         });
+        countMemory();
+    }
+
+    /** Counts as a cache what the series have not paid for in advance. Called under the lock. */
+    private void countMemory() {
+        long paid = (long) SeriesHead.PREPAID_BYTES * catalog.index().size();
+        long beyond = Math.max(0, headBytes + sealedBytes - paid);
+        memory.charge(SeriesMemory.CACHE, beyond - cachedBytes);
+        cachedBytes = beyond;
     }
 
     /**
@@ -96,17 +112,15 @@ final class StoreHead implements Closeable {
      * @throws NoRoomException if the disk or the memory takes no samples
      */
     void makeRoom(boolean isOwn) {
-        if (isOwn && memory.fits(-room.ownBytes())) {
+        if (isOwn && !room.isFull(true)) {
             return;
         }
         Optional<String> refusal = isOwn ? Optional.empty() : room.diskRefusal().or(() -> logFailure);
         for (int i = 0; refusal.isEmpty() && isFull(); i++) {
-            if (i == SEALS_MAX) {
-                throw NoRoomException.memory(memory.shortage());
+            if (i >= SEALS_MAX + room.storeCount()) {
+                throw NoRoomException.memory(room.arriving().shortage());
             }
-            StoreHead largest = memory.fits(0) || !memory.fitsTenant(0)
-                    ? this
-                    : room.largest().orElse(this);
+            StoreHead largest = room.isFull(false) ? room.largest().orElse(this) : this;
             refusal = largest.relieve(this::isFull);
         }
         if (refusal.isPresent()) {
@@ -116,8 +130,13 @@ final class StoreHead implements Closeable {
 
     private boolean isFull() {
         synchronized (lock) {
-            return !memory.fits(0) || samples > 2L * SAMPLES_MAX;
+            return room.isFull(false) || samples > 2 * samplesToSeal();
         }
+    }
+
+    private long samplesToSeal() {
+        long wanted = (long) SAMPLES_PER_SERIES * catalog.index().size();
+        return Math.max(SAMPLES_MIN, Math.min(SAMPLES_MAX, wanted));
     }
 
     /** Seals if that is still due after other seals; returns the reason if the disk refuses it. */
@@ -138,7 +157,7 @@ final class StoreHead implements Closeable {
 
     /** The reason why the disk takes no samples of this store; empty if it does. Takes no lock. */
     Optional<String> refusal() {
-        return logFailure.or(() -> sealFailure.filter(reason -> !memory.fits(0)));
+        return logFailure.or(() -> sealFailure.filter(reason -> room.isFull(false)));
     }
 
     /**
@@ -164,7 +183,7 @@ final class StoreHead implements Closeable {
             series.head = new SeriesHead();
         }
         boolean isNew = series.head.add(time, value, scratch);
-        memory.add(series.head.bytes() - before);
+        headBytes += series.head.bytes() - before;
         samples += isNew ? 1 : 0;
         if (BlockName.dayOf(time) != lastDay) {
             lastDay = BlockName.dayOf(time);
@@ -179,6 +198,9 @@ final class StoreHead implements Closeable {
      * @throws NoRoomException if the disk does not take them, unless {@code isOwn}
      */
     void commit(boolean isOwn) {
+        synchronized (lock) {
+            countMemory();
+        }
         Optional<String> failure = logFailure;
         try {
             if (failure.isEmpty()) {
@@ -215,10 +237,9 @@ final class StoreHead implements Closeable {
 
     boolean isSealDue() {
         synchronized (lock) {
-            return samples >= SAMPLES_MAX
+            return samples >= samplesToSeal()
                     || clock.getAsLong() - sealedAt >= SEAL_MILLIS
                     || !sealed.isEmpty()
-                    || (samples > 0 && !memory.fits(0))
                     || (log.length() > LOG_BYTES_TO_FREE && !room.hasDiskRoom());
         }
     }
@@ -271,7 +292,8 @@ final class StoreHead implements Closeable {
             days = new TreeSet<>();
             lastDay = Long.MIN_VALUE;
             sealedSamples = samples;
-            sealedBytes = memory.held();
+            sealedBytes = headBytes;
+            headBytes = 0;
             samples = 0;
             sealedAt = clock.getAsLong();
         }
@@ -286,7 +308,8 @@ final class StoreHead implements Closeable {
             sealed = List.of();
             sealedDays.clear();
             sealedSamples = 0;
-            memory.add(isClosed ? 0 : -sealedBytes);
+            sealedBytes = 0;
+            countMemory();
             log.deleteBefore(seal + 1);
         }
     }
@@ -333,9 +356,9 @@ final class StoreHead implements Closeable {
         }
     }
 
-    /** The memory of the samples. */
+    /** The memory that a seal frees. */
     long bytes() {
-        return memory.held();
+        return memory.cached();
     }
 
     long samples() {

@@ -54,6 +54,9 @@ public final class StoreRun {
     }
 
     private void write() {
+        if (stores.room().isTight() && stores.room().refusal().isEmpty()) {
+            keep();
+        }
         writer.executeBlocking(() -> {
                     stores.write();
                     // Opens the node's own store, so that a failure is logged.

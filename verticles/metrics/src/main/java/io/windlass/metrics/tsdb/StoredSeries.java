@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.chunk.ChunkCursor;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ final class StoredSeries {
 
     /** Whether it is a part of a native histogram. */
     final boolean isPart;
+
+    /** The owner of its memory. */
+    Holder holder = SeriesMemory.CACHE;
 
     /** Samples that no file has yet. */
     SeriesHead head;
@@ -47,6 +51,20 @@ final class StoredSeries {
         this.key = key;
         this.labels = labels;
         this.isPart = HistogramParts.isPart(labels);
+    }
+
+    /** Whether its holder had no room for it, so that it leaves memory with each seal. */
+    boolean isCached() {
+        return holder.equals(SeriesMemory.CACHE);
+    }
+
+    /** The time of the newest sample, also of its parts. */
+    long newest() {
+        long newest = last;
+        for (StoredSeries part : parts.values()) {
+            newest = Math.max(newest, part.last);
+        }
+        return newest;
     }
 
     /** Whether it has samples that no block has. */

@@ -58,7 +58,7 @@ class OtlpTest {
     private final long now = System.currentTimeMillis();
 
     private final MetricMetadata metadata =
-            new MetricMetadata(SampleRoom.unlimited().metadata());
+            new MetricMetadata(SampleRoom.unlimited().memory());
 
     @TempDir
     Path directory;

@@ -41,7 +41,7 @@ class QueryApiTest {
         stores = new SampleStores(directory, 9, () -> NOW);
         api = new QueryApi(
                 stores,
-                new MetricMetadata(SampleRoom.unlimited().metadata()),
+                new MetricMetadata(SampleRoom.unlimited().memory()),
                 new QueryRoom(memory, 1),
                 () -> now += stepMillis);
         SampleBatch batch = stores.of(0).batch();

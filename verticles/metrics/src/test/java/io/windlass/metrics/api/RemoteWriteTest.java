@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.airlift.compress.snappy.SnappyCompressor;
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.Engine;
@@ -43,7 +43,7 @@ class RemoteWriteTest {
     Path directory;
 
     private final MetricMetadata metadata =
-            new MetricMetadata(SampleRoom.unlimited().metadata());
+            new MetricMetadata(SampleRoom.unlimited().memory());
     private SampleStores stores;
     private RemoteWrite write;
 
@@ -229,7 +229,7 @@ class RemoteWriteTest {
     @Test
     void aLongRequestIsStoredInSlicesAndAFullDiskAnswers507() throws IOException {
         boolean[] hasDiskRoom = {true};
-        MemoryPool pool = new MemoryPool("series", 2_000_000);
+        PartMemory pool = PartMemory.alone("series", 2_000_000);
         stores = new SampleStores(directory.resolve("small"), 9, () -> NOW, new SampleRoom(pool, () -> hasDiskRoom[0]));
         write = new RemoteWrite(stores, metadata);
         byte[] message = series(

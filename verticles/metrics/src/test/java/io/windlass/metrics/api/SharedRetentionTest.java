@@ -68,7 +68,7 @@ class SharedRetentionTest {
             shared = new SharedRetention(new SharedRetention.Log(entries, () -> true, () -> {}), stores, () -> true);
             ClusterPeers alone =
                     new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
-            put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
+            put = new StoreApi(stores, new MetricMetadata(stores.room().memory()), shared)
                     .putRetention(new ApiForwarder(vertx, new SampleHolding(alone, stores.directory())));
         }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.WireException;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MessageParserTest {
     @Test
     void messagesShareTheirMemoryAndOneThatCouldOutgrowItIsNotParsed() {
-        SampleRoom room = new SampleRoom(new MemoryPool("series", 1 << 20), () -> true);
+        SampleRoom room = new SampleRoom(PartMemory.alone("series", 1 << 20), () -> true);
         try (Arrival arrival = room.arrival(0)) {
             MessageParser parser = new MessageParser(arrival, 64);
             for (int i = 0; i < 10_000; i++) {

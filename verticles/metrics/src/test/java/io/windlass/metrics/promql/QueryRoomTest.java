@@ -185,4 +185,22 @@ class QueryRoomTest {
 
         assertThrows(QueryException.class, () -> innermost.instant(whole, 0, new SampleBudget(1_000_000)));
     }
+
+    @Test
+    void onAFullNodeALargeQueryIsRefusedAtOnceAndRulesKeepTheirRoom() {
+        MemoryPool node = new MemoryPool("all parts", 10_000_000);
+        QueryRoom full = new QueryRoom(node.part("queries", 200_000, 2_000_000), 1);
+        node.acquire(node.free());
+        try (SampleBudget large = full.ofRequest(0, () -> false);
+                SampleBudget dashboard = full.ofRequest(0, () -> false);
+                SampleBudget rule = full.ofRule(0, () -> true)) {
+            QueryException refusal = assertThrows(QueryException.class, () -> large.takeBytes(300_000));
+            assertEquals(QueryException.Kind.EXECUTION, refusal.kind());
+            assertTrue(refusal.getMessage().contains("the node is full"), refusal.getMessage());
+
+            dashboard.takeBytes(200_000);
+            rule.takeBytes(100_000);
+            assertThrows(QueryException.class, () -> rule.takeBytes(1));
+        }
+    }
 }

@@ -2,7 +2,9 @@ package io.windlass.metrics.scrape;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Series;
@@ -11,11 +13,14 @@ import io.windlass.metrics.scrape.job.Jobs;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStore;
+import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +34,7 @@ class ScrapeTest {
 
     private final Scrape scrape = new Scrape(
             Jobs.target("{targets: ['a:1']}"),
-            new MetricMetadata(SampleRoom.unlimited().metadata()));
+            new MetricMetadata(SampleRoom.unlimited().memory()));
     private SampleStore store;
 
     @BeforeEach
@@ -42,8 +47,8 @@ class ScrapeTest {
         store.close();
     }
 
-    private void page(int second, String text) throws IOException {
-        scrape.succeeded(store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5, Arrival.uncounted());
+    private String page(int second, String text) throws IOException {
+        return scrape.succeeded(store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5, Arrival.uncounted());
     }
 
     /** The values of a series; {@code stale} where it has ended. */
@@ -182,5 +187,42 @@ class ScrapeTest {
 
         assertEquals(List.of("1.0"), values("a"));
         assertEquals(List.of("2.0"), values("{\"http.requests\",\"status.code\"=\"200\"}"));
+    }
+
+    private static String users(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(user -> "cart{user=\"" + user + "\"} 1\n")
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void aLeakyTargetStaysUpAndKeepsItsKnownSeries() throws IOException {
+        PartMemory part = PartMemory.alone("series", 1_000_000);
+        store.close();
+        store = new SampleStores(directory, 100_000, () -> NOW, new SampleRoom(part, () -> true)).of(0);
+        assertEquals("", page(0, "a 1\n"));
+        page(1, users(5_000) + "a 2\n");
+        String error = page(2, users(10_000) + "a 3\n");
+
+        assertTrue(error.contains("job \"shop\" cannot grow"), error);
+        assertEquals(List.of("1.0", "2.0", "3.0"), values("a"));
+        assertEquals(List.of("1.0", "1.0", "1.0"), values("up"));
+        assertEquals(List.of("1.0", "1.0"), values("cart{user='500'}"));
+        assertTrue(part.free() > 80_000, part.free() + " bytes");
+
+        // As after a restart: the store knows the series, and the scrape does not.
+        long used = part.used();
+        new Scrape(scrape.target(), new MetricMetadata(part.of("metrics")))
+                .succeeded(store, new Scrape.Page(users(5_000) + "a 4\n", ""), NOW + 3_000, 5, Arrival.uncounted());
+        assertEquals(List.of("1.0", "2.0", "3.0", "4.0"), values("a"));
+        assertTrue(part.used() < used + 10_000);
+    }
+
+    @Test
+    void aNewTargetHasItsUpBeyondTheLimitOfSeries() throws IOException {
+        assertTrue(page(0, users(200)).contains("metrics.series"));
+
+        assertEquals(List.of("1.0"), values("up"));
+        assertEquals(100, values("cart").size());
     }
 }

@@ -64,10 +64,11 @@ class ScrapesTest {
                         context,
                         vertx.createSharedWorkerExecutor("scrapes", 2),
                         stores,
-                        new MetricMetadata(stores.room().metadata()),
+                        new MetricMetadata(stores.room().memory()),
                         System::currentTimeMillis),
                 new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
-                new DnsDiscovery(vertx, policy, names, search));
+                new DnsDiscovery(vertx, policy, names, search),
+                10_000);
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
@@ -44,7 +45,8 @@ class SampleRoomTest {
             close();
         }
         pool = new MemoryPool("series", bytes, tenant -> tenant == 7 ? 25 : 100);
-        stores = new SampleStores(directory, seriesMax, () -> now, new SampleRoom(pool, () -> hasDiskRoom));
+        PartMemory part = new PartMemory(pool, new MemoryPool("data", bytes, tenant -> tenant == 7 ? 25 : 100));
+        stores = new SampleStores(directory, seriesMax, () -> now, new SampleRoom(part, () -> hasDiskRoom));
         return stores.of(1);
     }
 
@@ -81,8 +83,8 @@ class SampleRoomTest {
         int ofFirst = add(first, 0, 5_000, now, 1).stored();
 
         assertTrue(ofSeven > 100 && ofFirst > 3 * ofSeven, ofSeven + " and " + ofFirst);
-        assertTrue(first.cardinality().refusal().contains("memory for series is used up"));
-        assertEquals(0, add(stores.of(0), 0, 10, now, 1).stored());
+        assertTrue(first.cardinality().refusal().contains("metric \"load\" cannot grow"));
+        assertTrue(add(stores.of(0), 1, 500, now, 1).refused() > 0);
         SampleBatch own = stores.of(0).ownBatch();
         own.series(pod(0));
         own.add(now, 1);
@@ -91,7 +93,7 @@ class SampleRoomTest {
 
         first.delete(Selectors.parse("load"), Long.MIN_VALUE, Long.MAX_VALUE);
         assertEquals(0, first.bytes());
-        assertEquals(10, add(stores.of(0), 1, 11, now, 1).stored());
+        assertEquals(10, add(stores.of(0), 500, 510, now, 1).stored());
     }
 
     @Test
@@ -135,7 +137,7 @@ class SampleRoomTest {
         now += HOUR;
         store.seal();
 
-        assertTrue(pool.used() < 100_000 + 30 * 10_000, pool.used() + " bytes");
+        assertTrue(pool.used() < 101_000, pool.used() + " bytes");
         assertEquals(10_000, ask(store, "count(count_over_time(load[2d]))"));
         assertEquals(2, ask(store, "max_over_time(load{pod='p1234'}[2d])"));
         assertEquals(11, ask(store, "count(count_over_time({pod=~'p123.?'}[2d]))"));
@@ -255,9 +257,9 @@ class SampleRoomTest {
         try (Arrival first = stores.room().arrival(1);
                 Arrival second = stores.room().arrival(2)) {
             first.take(400_000);
-            assertFalse(assertThrows(NoRoomException.class, () -> second.take(100_000))
+            assertFalse(assertThrows(NoRoomException.class, () -> second.take(150_000))
                     .isOfDisk());
-            assertThrows(WireException.class, () -> second.take(500_000));
+            assertThrows(WireException.class, () -> second.take(550_000));
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.limits.SampleBudget;
@@ -259,7 +259,7 @@ class StoreKeepingTest {
     @Test
     void longLabelsUseUpTheBudgetUntilTheyAreDeleted() throws IOException {
         String host = "h".repeat(60_000);
-        SampleRoom room = new SampleRoom(new MemoryPool("series", 2_900_000), () -> true);
+        SampleRoom room = new SampleRoom(PartMemory.alone("series", 1_250_000), () -> true);
         try (SampleStore store = new SampleStore(directory, 100, () -> now, room, 0)) {
             for (int i = 0; i < 20; i++) {
                 add(store, host + i, now);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.ports.memory.PartMemory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ class WriteRequestTest {
         message.writeBytes(field(0x0A, label("b"), label("c"), SAMPLE));
         message.writeBytes(field(0x0A, SAMPLE));
         message.writeBytes(field(0x0A, label("d"), SAMPLE));
-        SampleRoom room = new SampleRoom(new MemoryPool("series", 64 << 20), () -> true);
+        SampleRoom room = new SampleRoom(PartMemory.alone("series", 64 << 20), () -> true);
 
         try (SampleStore store = new SampleStore(directory, 10, () -> 1, room, 0)) {
             WireException refusal = assertThrows(

@@ -15,16 +15,19 @@ public final class QueryRoom {
 
     private final MemoryPool all;
     private final MemoryPool requests;
+    private final MemoryPool rules;
     private final Semaphore processors;
 
     /**
-     * Creates the room. Requests leave a quarter of {@code pool} to rules.
+     * Creates the room. Requests leave a quarter of {@code pool} to rules. On a full node, rules get half of
+     * its reserve whatever requests hold.
      *
      * @param processors the number of queries that compute at the same moment
      */
     public QueryRoom(MemoryPool pool, int processors) {
         this.all = pool;
         this.requests = pool.share(pool.limit() / 4 * 3);
+        this.rules = pool.share(Math.min(pool.reserve() / 2, pool.limit() / 4), pool.limit());
         this.processors = new Semaphore(processors, true);
     }
 
@@ -35,7 +38,18 @@ public final class QueryRoom {
 
     /** The budget of one evaluation of a rule. */
     public SampleBudget ofRule(int tenant, BooleanSupplier late) {
-        return new SampleBudget(this, all.ofTenant(tenant), late);
+        return new SampleBudget(this, rules.ofTenant(tenant), late);
+    }
+
+    /** The bytes that a query could get from {@code pool} now if it ran alone. */
+    long capacity(MemoryPool pool) {
+        long unused;
+        long used;
+        do {
+            used = all.used();
+            unused = all.free();
+        } while (used != all.used());
+        return Math.min(pool.limit(), Math.max(all.reserve(), used + unused));
     }
 
     /** Waits for a processor, and returns the start of the turn. */
@@ -52,21 +66,23 @@ public final class QueryRoom {
         processors.release();
     }
 
-    /** Acquires {@code bytes} as soon as they are free; false if that takes too long. */
-    synchronized boolean await(MemoryPool pool, long bytes, BooleanSupplier late) {
+    /** Acquires {@code wanted} bytes, or all there can be, once they are free. Returns them, or 0 after too long. */
+    synchronized long await(MemoryPool pool, long wanted, BooleanSupplier late) {
         long start = System.nanoTime();
         try {
+            long bytes = Math.min(wanted, capacity(pool));
             // A failed tryAcquire would count for a moment, and could refuse a running query.
             while (pool.free() < bytes || !pool.tryAcquire(bytes)) {
                 if (late.getAsBoolean() || System.nanoTime() - start > WAIT_NANOS) {
-                    return false;
+                    return 0;
                 }
                 wait(LOOK_MILLIS);
+                bytes = Math.min(wanted, capacity(pool));
             }
-            return true;
+            return bytes;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            return false;
+            return 0;
         }
     }
 

@@ -79,12 +79,11 @@ public final class SampleBudget implements AutoCloseable {
                 if (refusal.kind() != QueryException.Kind.UNAVAILABLE) {
                     throw refusal;
                 }
-                long wanted = Math.min(pool.limit(), 2 * refusedBytes);
                 close();
-                if (!room.await(pool, wanted, late)) {
+                reservedBytes = room.await(pool, 2 * refusedBytes, late);
+                if (reservedBytes == 0) {
                     throw refusal;
                 }
-                reservedBytes = wanted;
             }
         }
     }
@@ -163,7 +162,7 @@ public final class SampleBudget implements AutoCloseable {
             reservedBytes += missing + RESERVE_BYTES;
         } else if (pool.tryAcquire(missing)) {
             reservedBytes += missing;
-        } else if (held() > pool.limit()) {
+        } else if (held() > room.capacity(pool)) {
             throw QueryException.execution(
                     TOO_MANY + ": select fewer series, aggregate, or use a longer step; " + pool.shortage());
         } else {

@@ -132,6 +132,10 @@ public final class SampleBlock {
      * space while it is mapped, and the garbage collector may take days to release it.
      */
     void unmap() {
+        unmap(map, file);
+    }
+
+    static void unmap(ByteBuffer map, Path file) {
         try {
             Class<?> unsafe = Class.forName("sun.misc.Unsafe");
             Field instance = unsafe.getDeclaredField("theUnsafe");

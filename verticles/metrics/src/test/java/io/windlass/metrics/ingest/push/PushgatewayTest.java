@@ -56,7 +56,7 @@ class PushgatewayTest {
     @BeforeEach
     void open() {
         stores = new SampleStores(directory, 10_000, clock::get);
-        MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().metadata());
+        MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().memory());
         gateway = new Pushgateway(new FakeNode().entries(vertx), new RemoteWrite(stores, metadata), clock::get);
     }
 
