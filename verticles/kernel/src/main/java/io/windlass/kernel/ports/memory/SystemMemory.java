@@ -2,6 +2,7 @@ package io.windlass.kernel.ports.memory;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
  * buffers by this rule, which is known as dynamic thresholds.
  *
  * <p>Many small holders are bounded as a sum: those of a tenant by 16 times the free memory, and those of the system by
- * 32 times. A {@link Growth#CHANGE} is admitted up to eight times each bound. Any thread.
+ * 32 times. A large holder adds only the size of a small one to these sums, so several of them refuse no bystander.
+ * A {@link Growth#CHANGE} is admitted up to eight times each bound. Any thread.
  */
 public final class SystemMemory {
     static final int HOLDER_FACTOR = 8;
@@ -22,7 +24,7 @@ public final class SystemMemory {
     private static final int SYSTEM_FACTOR = 32;
     private static final int CHANGE_FACTOR = 8;
 
-    /** A holder below this fraction of its part's limit may always finish its work. */
+    /** A holder below this fraction of its part's limit is small, and may always finish its work. */
     private static final int SMALL_HOLDER = 64;
 
     private static final double MEGABYTE = 1e6;
@@ -50,12 +52,18 @@ public final class SystemMemory {
 
     /** Names the holder of bytes that the part {@linkplain PartMemory#hold holds} already. */
     public void attribute(Optional<Holder> holder, long bytes) {
-        total.addAndGet(bytes);
-        if (holder.isPresent() && bytes != 0) {
-            holders.merge(holder.get(), bytes, SystemMemory::sumUnlessZero);
-            tenants.merge(holder.get().tenant(), bytes, SystemMemory::sumUnlessZero);
-            part.attribute(holder.get().tenant(), bytes);
+        if (holder.isEmpty() || bytes == 0) {
+            total.addAndGet(bytes);
+            return;
         }
+        long now = Objects.requireNonNullElse(holders.merge(holder.get(), bytes, SystemMemory::sumUnlessZero), 0L);
+        long small = part.limit() / SMALL_HOLDER;
+        long summed = Math.min(now, small) - Math.min(now - bytes, small);
+        if (summed != 0) {
+            total.addAndGet(summed);
+            tenants.merge(holder.get().tenant(), summed, SystemMemory::sumUnlessZero);
+        }
+        part.attribute(holder.get().tenant(), bytes);
     }
 
     private static Long sumUnlessZero(Long before, Long added) {
@@ -80,7 +88,8 @@ public final class SystemMemory {
                 return Optional.of(ofHolder(one, bytesOf(one), elsewhere));
             }
             if (ofTenant > Math.max(0, TENANT_FACTOR * room)) {
-                return Optional.of(ofHolder(Holder.of(one.tenant()), ofTenant, elsewhere));
+                String effect = Holder.of(one.tenant()).describe() + " cannot grow in " + name;
+                return Optional.of(part.describeShortage(effect, Holder.TENANT.remedy(), elsewhere));
             }
         }
         return total.get() >= SYSTEM_FACTOR * room

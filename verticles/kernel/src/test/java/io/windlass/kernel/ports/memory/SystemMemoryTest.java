@@ -45,6 +45,13 @@ class SystemMemoryTest {
     }
 
     @Test
+    void severalLargeHoldersOfATenantRefuseNoneOfItsSmallOnes() {
+        fill(queue, n -> TOPIC.of(0, "t" + n % 6), Growth.NEW_ITEM);
+
+        assertTrue(refusal(queue, MAIL, Growth.NEW_ITEM).isEmpty());
+    }
+
+    @Test
     void manySmallHoldersOfATenantLeaveRoomForAnotherTenant() {
         fill(queue, n -> TOPIC.of(7, "t" + n), Growth.NEW_ITEM);
 
