@@ -21,11 +21,13 @@ import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.GenesisFeature;
+import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.LogReadingFeature;
 import io.windlass.kernel.feature.RestoreAwareFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
@@ -47,6 +49,7 @@ public final class QueueFeature
         implements QueueDueWork,
                 ScheduledFeature<Topics>,
                 EvictingFeature<Topics>,
+                HoldingFeature<Topics>,
                 LogReadingFeature<Topics>,
                 ErrandFeature<Topics>,
                 GenesisFeature<Topics>,
@@ -134,6 +137,11 @@ public final class QueueFeature
     @Override
     public Topics state(TableSource source) {
         return new Topics(source);
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics committed, Object row) {
+        return committed.holders.of(row);
     }
 
     @Override

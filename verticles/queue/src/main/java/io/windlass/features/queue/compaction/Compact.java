@@ -8,6 +8,7 @@ import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.AppendFragment;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -55,6 +56,11 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
     @Override
     public boolean isFreeing() {
         return 2L * bytes() <= extent.goneBytes();
+    }
+
+    @Override
+    public Growth growth(Topics state) {
+        return Growth.NONE;
     }
 
     @Override

@@ -118,6 +118,9 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
 
     private static void offer(Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
         List<DeliverableRange> reaches = reaches(kafka, cursors, assignment.nowNanos());
+        if (reaches.isEmpty() && isBlocked(kafka, cursors)) {
+            handout.noteBlocked();
+        }
         Map<NamedPartition, Long> starts = new HashMap<>(
                 kafka.offsets(reaches.stream().map(DeliverableRange::name).toList(), Broker.EARLIEST));
         List<NamedPartition> unread = cursors.stream()
@@ -141,6 +144,13 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
                 return;
             }
         }
+    }
+
+    private static boolean isBlocked(Session kafka, List<Cursor> cursors) {
+        return cursors.stream()
+                .filter(one -> one.progress.room() == 0)
+                .anyMatch(one -> one.progress.blocks(
+                        Remote.ends(kafka, List.of(one.lane)).getOrDefault(one.lane, 0L)));
     }
 
     private static long visit(RemoteBroker.Fetched found, MessageDecoder.Visitor visitor) {

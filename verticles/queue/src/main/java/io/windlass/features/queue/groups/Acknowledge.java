@@ -1,7 +1,6 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.BoundReceipt;
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.Receipt;
@@ -22,7 +21,7 @@ import java.util.List;
  */
 @Message(value = 0x0811, format = 2)
 public record Acknowledge(Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
-        implements FreeingCommand {
+        implements GroupCommand {
     /** A nack may add dead letters. */
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {

@@ -5,10 +5,12 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Acknowledges messages, unless a later poll has taken them.
@@ -20,6 +22,11 @@ public record AcknowledgeBound(Acknowledge how, List<BoundReceipt> receipts) imp
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return how.isFreeing(state, hasReserve);
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics state) {
+        return how.holder(state);
     }
 
     @Override

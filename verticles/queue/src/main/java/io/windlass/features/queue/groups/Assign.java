@@ -1,7 +1,6 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
@@ -14,7 +13,7 @@ import java.util.Optional;
 
 /** Stores the partition assignment that a group's leader has computed. */
 @Message(value = 0x0808, format = 2)
-public record Assign(Group.Id group, String member, int generation, List<Share> shares) implements FreeingCommand {
+public record Assign(Group.Id group, String member, int generation, List<Share> shares) implements GroupCommand {
     private static final int BYTES_MAX = 60_000;
 
     /** The partitions of a member. */

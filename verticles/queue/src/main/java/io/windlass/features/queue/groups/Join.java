@@ -1,7 +1,6 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.batch.Bytes;
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Assignment;
@@ -35,7 +34,7 @@ public record Join(
         GroupMember.Times times,
         String sharing,
         List<GroupMember.Protocol> protocols)
-        implements FreeingCommand, AddsRows {
+        implements GroupCommand, AddsRows {
     private static final int MEMBERS_MAX = 200;
     private static final int PROTOCOLS_MAX = 10;
     private static final int BYTES_MAX = 32_768;

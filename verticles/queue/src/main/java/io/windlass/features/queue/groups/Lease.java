@@ -14,6 +14,8 @@ import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.membership.Sharing;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -35,14 +37,23 @@ public record Lease(Take take, List<List<OpenKeys.Keyed>> messages, Sharing shar
     /** The member of the answer with the number for the receipts. */
     public static final String RECEIPT = "receipt";
 
-    /** So many rows are admitted however full the tables are. */
-    private static final int FREE_ROWS = 10_000;
-
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
-        boolean addsRows = take.visibleNanos() > 0 && take.portions().stream().anyMatch(one -> one.deliveries() == 0);
-        return take.isFreeing(state, hasReserve)
-                && (hasReserve || !addsRows || state.deliveries.all.count() < FREE_ROWS);
+        return take.isFreeing(state, hasReserve) && (hasReserve || !opensMessages() || state.deliveries.areFew());
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics state) {
+        return take.holder(state);
+    }
+
+    @Override
+    public Growth growth(Topics state) {
+        return opensMessages() ? Growth.NEW_ITEM : Growth.CHANGE;
+    }
+
+    private boolean opensMessages() {
+        return take.visibleNanos() > 0 && take.portions().stream().anyMatch(Portion::isNew);
     }
 
     @Override

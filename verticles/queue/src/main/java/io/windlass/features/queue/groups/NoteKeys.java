@@ -1,6 +1,5 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.OpenKeys;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
@@ -8,6 +7,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.OptionalLong;
  * @param isCoordinator whether this log has the members of the group
  */
 @Message(value = 0x0835, format = 3)
-public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windows) implements FreeingCommand {
+public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windows) implements GroupCommand, AddsRows {
     /** The offsets {@code [from, to)} of a lane. Those without a message count as done. */
     public record Window(TopicPartition.Id lane, long from, long to, List<OpenKeys.Keyed> messages) {}
 
@@ -28,7 +28,9 @@ public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windo
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return hasReserve
-                || windows.stream().allMatch(one -> state.readers.openKeys.contains(Progress.Id.of(group, one.lane)));
+                || (state.deliveries.areFew()
+                        && windows.stream()
+                                .allMatch(one -> state.readers.openKeys.contains(Progress.Id.of(group, one.lane))));
     }
 
     @Override

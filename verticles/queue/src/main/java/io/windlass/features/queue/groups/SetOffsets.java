@@ -1,6 +1,5 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -22,8 +21,7 @@ import java.util.Optional;
  * @param member the committing member; empty for a commit from outside the group
  */
 @Message(value = 0x080C, format = 2)
-public record SetOffsets(Group.Id group, String member, int generation, List<Offset> offsets)
-        implements FreeingCommand {
+public record SetOffsets(Group.Id group, String member, int generation, List<Offset> offsets) implements GroupCommand {
     /** The offset that stands for the next new message. */
     public static final long LATEST = -1;
 

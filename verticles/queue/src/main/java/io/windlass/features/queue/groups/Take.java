@@ -1,6 +1,5 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Portion;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
@@ -27,7 +26,7 @@ import java.util.Optional;
  *     at once
  */
 @Message(value = 0x0810, format = 2)
-public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos) implements FreeingCommand {
+public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos) implements GroupCommand {
 
     /** Without a reserve, a group goes on only in the partitions that it has read before. */
     @Override

@@ -35,6 +35,7 @@ public final class Handout {
     private int keptBytes;
     private int offeredBytes;
     private int incarnation;
+    private boolean isBlocked;
 
     Handout(PollRequest request) {
         this(new Left(request, /* isBound= */ true, request.limit(), 0, /* isLeased= */ true));
@@ -61,7 +62,8 @@ public final class Handout {
             List<Polled.Given> messages,
             List<Portion> portions,
             int bytes,
-            @Since(4) List<List<OpenKeys.Keyed>> keys) {}
+            @Since(4) List<List<OpenKeys.Keyed>> keys,
+            @Since(5) boolean isBlocked) {}
 
     /** Binds the receipts of further offers to the incarnation of their log. */
     public void bind(int number) {
@@ -73,7 +75,7 @@ public final class Handout {
     }
 
     Offer offered() {
-        return new Offer(offered, portions, offeredBytes, keys);
+        return new Offer(offered, portions, offeredBytes, keys, isBlocked);
     }
 
     void receive(Offer offer) {
@@ -81,6 +83,37 @@ public final class Handout {
         portions.addAll(offer.portions);
         keys.addAll(offer.keys);
         offeredBytes += offer.bytes;
+        isBlocked |= offer.isBlocked;
+    }
+
+    void beginRound() {
+        isBlocked = false;
+    }
+
+    /** Notes that a lane has new messages which the group has no room to open. */
+    public void noteBlocked() {
+        isBlocked = true;
+    }
+
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** Leaves only redeliveries in the offer; false if it had nothing else. */
+    boolean dropNew() {
+        int before = portions.size();
+        int end = offered.size();
+        for (int i = before - 1; i >= 0; i--) {
+            int start = end - keys.get(i).size();
+            if (portions.get(i).isNew()) {
+                offered.subList(start, end).clear();
+                portions.remove(i);
+                keys.remove(i);
+            }
+            end = start;
+        }
+        offeredBytes = offered.isEmpty() ? 0 : offeredBytes;
+        return portions.size() < before;
     }
 
     List<Polled.Given> messages() {

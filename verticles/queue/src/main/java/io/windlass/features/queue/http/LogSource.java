@@ -54,9 +54,23 @@ record LogSource(Unpacker unpacker) implements PollSource {
             List<DeliverableRange> all = reaches(rows, assignment, log, now);
             all.removeIf(
                     one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
+            Handout handout = new Handout(left);
+            if (all.isEmpty() && isBlocked(rows)) {
+                handout.noteBlocked();
+                return Lookup.done(found, handout.offered());
+            }
             // The oldest message comes first, so that a busy lane does not starve the others.
             all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
-            return new LogSource(unpacker).read(rows, DeliverableRange.inOrder(all), new Handout(left), found);
+            return new LogSource(unpacker).read(rows, DeliverableRange.inOrder(all), handout, found);
+        }
+
+        private boolean isBlocked(Topics rows) {
+            Group group = assignment.group();
+            return assignment.lanes().get(log).stream()
+                    .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
+                    .anyMatch(lane -> rows.readers
+                            .polled(group, lane, assignment.sharing())
+                            .blocks(rows.stableEnd(lane)));
         }
     }
 

@@ -17,6 +17,7 @@ import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
@@ -62,6 +63,9 @@ public final class Poll {
     private boolean hasJoined;
     private boolean hasBeaten;
     private boolean hasOffered;
+
+    /** The refusal of new messages for lack of memory. */
+    private Optional<Answer> obstacle = Optional.empty();
 
     /**
      * The group and the member, as the coordinator has them.
@@ -157,6 +161,7 @@ public final class Poll {
         Collections.rotate(order, (int) Hashes.mix(nowNanos));
         lanes.putIfAbsent(coordinator, List.of());
         hasOffered = false;
+        handout.beginRound();
         return collect(
                 new PollSource.Assignment(
                         standing.group, lanes, request.share(), nowNanos, Delivery.holderOf(request.member())),
@@ -179,7 +184,7 @@ public final class Poll {
         }
         int log = rest.next();
         return noteKeys(assignment, log)
-                .recover(Poll::unlessLate)
+                .recover(refusal -> noteIfFull(refusal) ? Plan.done(Plan.OK) : unlessLate(refusal))
                 .then(() -> source.collect(assignment, log, handout))
                 .recover(Poll::unlessLate)
                 .then(() -> take(assignment, log))
@@ -206,20 +211,37 @@ public final class Poll {
         }
         hasOffered = true;
         return Plan.submit(Route.at(log), take.get()).transform(answer -> {
+            if (noteIfFull(answer) && handout.dropNew()) {
+                return take(assignment, log);
+            }
             handout.settle(answer);
             return Plan.done(answer);
         });
+    }
+
+    /** A group that cannot grow still gets its open messages, since finishing them frees its memory. */
+    private boolean noteIfFull(Answer answer) {
+        boolean isFull = answer instanceof Unavailable why && why.reason() == Unavailable.Reason.STORAGE_FULL;
+        if (isFull) {
+            obstacle = Optional.of(answer);
+        }
+        return isFull;
     }
 
     private Step<Topics, Answer> endRound(PollSource.Assignment assignment) {
         if (!handout.messages().isEmpty()) {
             return done();
         }
+        if (obstacle.isPresent()) {
+            return Plan.refuse(obstacle.get());
+        }
         if (hasOffered) {
             return round();
         }
         if (nowNanos >= endNanos) {
-            return done();
+            return handout.isBlocked() && client.writes(5)
+                    ? Plan.refuse(QueueRejection.TOO_MANY_OPEN_MESSAGES)
+                    : done();
         }
         long sliceNanos = Math.min(endNanos - nowNanos, SLICE_NANOS);
         return source.await(assignment, sliceNanos).then(hasPassed -> {

@@ -73,7 +73,12 @@ public final class AtomicSend {
     }
 
     private Step<Topics, Checked> check(Map.Entry<Integer, Send> send) {
-        return submit(send.getKey(), new CheckParcel(topic, partitions, source))
+        Step<Topics, Answer> admission = send.getValue()
+                .delayed()
+                .map(part -> submit(send.getKey(), OutboxCommand.DeliverParcel.dryRun(new Send(topic, List.of(part)))))
+                .orElseGet(() -> Plan.done(Plan.OK));
+        return admission
+                .then(() -> submit(send.getKey(), new CheckParcel(topic, partitions, source)))
                 .map(answer -> new Checked(
                         send.getKey(),
                         (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),

@@ -10,15 +10,22 @@ import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** The commands of a send for several logs. */
 public sealed interface OutboxCommand extends QueueCommand {
+    /** A parcel leaves memory with its delivery. */
+    @Override
+    default Growth growth(Topics state) {
+        return Growth.NONE;
+    }
+
     /**
      * Asks a log whether it would take a parcel. It is a command, so that a log that is full or has
      * no leader refuses the request before any other has stored a part of it.
@@ -86,14 +93,27 @@ public sealed interface OutboxCommand extends QueueCommand {
     @Message(value = 0x0852, format = 3)
     record DeliverParcel(SendOutbox.Serial serial, long confirmed, int topicNumber, Send send)
             implements OutboxCommand {
+        private static final int NO_TOPIC = 0;
+
+        /** A delivery that stores nothing, and is refused if the log has no memory for {@code send}. */
+        static DeliverParcel dryRun(Send send) {
+            return new DeliverParcel(new SendOutbox.Serial(0, 0), 0, NO_TOPIC, send);
+        }
+
+        /** A staged parcel is accepted already. */
         @Override
-        public int bytes() {
-            return send.bytes();
+        public Growth growth(Topics state) {
+            return topicNumber == NO_TOPIC ? send.growth(state) : Growth.NONE;
         }
 
         @Override
-        public OptionalInt chargedTenant() {
-            return send.chargedTenant();
+        public Optional<Holder> holder(Topics state) {
+            return send.holder(state);
+        }
+
+        @Override
+        public int bytes() {
+            return send.bytes();
         }
 
         @Override

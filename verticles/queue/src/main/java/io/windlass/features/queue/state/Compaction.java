@@ -1,7 +1,7 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 
 /**
@@ -18,12 +18,10 @@ import io.windlass.kernel.record.RecordTable;
  * @param version the sequence of the newest chunk
  */
 public record Compaction(
-        TopicPartition.Id lane, Pass finished, Pass running, long bytes, long finishedAtNanos, long version) {
-    static final RecordTable<TopicPartition.Id, Compaction> ROWS = Topic.table(
-            "compactions",
-            TopicPartition.Id.class,
-            Compaction.class,
-            row -> row.lane().topic());
+        TopicPartition.Id lane, Pass finished, Pass running, long bytes, long finishedAtNanos, long version)
+        implements TopicRow {
+    static final RecordTable<TopicPartition.Id, Compaction> ROWS =
+            RecordTable.of("compactions", TopicPartition.Id.class, Compaction.class);
 
     /**
      * A pass over a lane.
@@ -78,5 +76,10 @@ public record Compaction(
      */
     boolean hasReplaced(long end, long sequence) {
         return finished.hasReplaced(end, sequence) || running.hasReplaced(end, sequence);
+    }
+
+    @Override
+    public int topicNumber() {
+        return lane.topic();
     }
 }

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.topic.BatchLocation;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 import java.util.Optional;
 
@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param bytes the size of its batch
  * @param sentId the {@code message_id} it came with, if any
  */
-public record Delayed(Id id, TopicPartition.Id lane, int bytes, long deliverAtNanos, Optional<SentId.Id> sentId) {
-    static final RecordTable<Id, Delayed> ROWS = Topic.table(
-            "delayed-messages", Id.class, Delayed.class, row -> row.lane().topic());
+public record Delayed(Id id, TopicPartition.Id lane, int bytes, long deliverAtNanos, Optional<SentId.Id> sentId)
+        implements TopicRow {
+    static final RecordTable<Id, Delayed> ROWS = RecordTable.of("delayed-messages", Id.class, Delayed.class);
 
     private static final long DELIVERED = Long.MAX_VALUE;
 
@@ -33,5 +33,10 @@ public record Delayed(Id id, TopicPartition.Id lane, int bytes, long deliverAtNa
         static Id of(BatchLocation place) {
             return new Id(place.sequence(), place.part());
         }
+    }
+
+    @Override
+    public int topicNumber() {
+        return lane.topic();
     }
 }

@@ -23,6 +23,7 @@ public final class Deliveries implements RecordFollower<Delivery> {
     /** With an incarnation, the number of a receipt keeps to nine digits. */
     private static final int RECEIPT_MAX = (1 << 29) - 1;
 
+    private static final int FEW_ROWS = 10_000;
     private static final int ENTRY_BYTES = 64;
     private static final String SILENCE = "not acknowledged in time";
     private static final String REFUSAL = "refused by its reader";
@@ -45,6 +46,11 @@ public final class Deliveries implements RecordFollower<Delivery> {
     /** Whether the log has the rules of format 4. Until then its events change the rows as their releases do. */
     public boolean isRevised() {
         return topics.count(Counter.RECEIPTS) > 0;
+    }
+
+    /** Whether polls may add rows however full the memory is. */
+    public boolean areFew() {
+        return all.count() < FEW_ROWS;
     }
 
     /** Advances {@link #receipt}, beyond the numbers of topics that earlier formats have in its place. */

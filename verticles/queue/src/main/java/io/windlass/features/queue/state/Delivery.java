@@ -2,7 +2,6 @@ package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
 
@@ -36,8 +35,7 @@ public record Delivery(
         @Since(4) long key,
         @Since(4) int receipt,
         @Since(4) long holder) {
-    static final RecordTable<Id, Delivery> ROWS = Topic.table(
-            "dead-letters", Id.class, Delivery.class, row -> row.id().topic());
+    static final RecordTable<Id, Delivery> ROWS = RecordTable.of("dead-letters", Id.class, Delivery.class);
 
     private static final int NUMBER_BITS = 32;
     private static final long NUMBERS = (1L << NUMBER_BITS) - 1;

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 
 /**
@@ -12,7 +13,8 @@ import io.windlass.kernel.record.RecordTable;
  * @param turnsLeft the turns until no id is left
  * @param dueAtNanos the time of the next scheduled turn
  */
-public record IdWindow(int topic, int generation, long turnedAtNanos, int turnsLeft, long dueAtNanos) {
+public record IdWindow(int topic, int generation, long turnedAtNanos, int turnsLeft, long dueAtNanos)
+        implements TopicRow {
     static final RecordTable<Integer, IdWindow> ROWS = RecordTable.of("id-windows", Integer.class, IdWindow.class);
 
     /** The current generation and the one before it. */
@@ -31,5 +33,10 @@ public record IdWindow(int topic, int generation, long turnedAtNanos, int turnsL
      */
     long scope(int age) {
         return (long) topic << Integer.SIZE | (generation - age);
+    }
+
+    @Override
+    public int topicNumber() {
+        return topic;
     }
 }

@@ -2,8 +2,8 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.Fragment;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.Deadlines;
@@ -17,9 +17,9 @@ import io.windlass.kernel.rule.Moment;
  * @param end the offset after its messages
  * @param dueAtNanos the end of the wait for the stub
  */
-public record LargeBatch(long id, TopicPartition.Id lane, EventRange events, long stub, long end, long dueAtNanos) {
-    static final RecordTable<Long, LargeBatch> ROWS = Topic.table(
-            "large-batches", Long.class, LargeBatch.class, row -> row.lane().topic());
+public record LargeBatch(long id, TopicPartition.Id lane, EventRange events, long stub, long end, long dueAtNanos)
+        implements TopicRow {
+    static final RecordTable<Long, LargeBatch> ROWS = RecordTable.of("large-batches", Long.class, LargeBatch.class);
 
     /** Whether {@code batch} is a stub for which this lane lacks fragments. */
     public static boolean isIncomplete(Topics state, TopicPartition.Id lane, Batch batch) {
@@ -49,5 +49,10 @@ public record LargeBatch(long id, TopicPartition.Id lane, EventRange events, lon
                         .filter(one ->
                                 end > one.start() && !state.compactions.of(one).hasReplaced(end, stub))
                         .isEmpty();
+    }
+
+    @Override
+    public int topicNumber() {
+        return lane.topic();
     }
 }

@@ -1,7 +1,7 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import java.util.List;
@@ -12,12 +12,9 @@ public record OffsetGaps(
         TopicPartition.Id lane,
 
         @Property(value = "The gaps, in order.", max = OffsetGaps.GAPS_MAX)
-        List<Gap> gaps) {
-    static final RecordTable<TopicPartition.Id, OffsetGaps> ROWS = Topic.table(
-            "offset-gaps",
-            TopicPartition.Id.class,
-            OffsetGaps.class,
-            row -> row.lane().topic());
+        List<Gap> gaps) implements TopicRow {
+    static final RecordTable<TopicPartition.Id, OffsetGaps> ROWS =
+            RecordTable.of("offset-gaps", TopicPartition.Id.class, OffsetGaps.class);
 
     static final int GAPS_MAX = 1_000;
 
@@ -49,5 +46,10 @@ public record OffsetGaps(
             next = gap.from <= next ? Math.max(next, gap.to) : next;
         }
         return next;
+    }
+
+    @Override
+    public int topicNumber() {
+        return lane.topic();
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.batch.Bytes;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
@@ -32,8 +31,8 @@ public record OpenKeys(
 
         @Since(4) @Property(value = "The backlogs.", max = 2_000)
         List<Keyed> backlogs) {
-    static final RecordTable<Progress.Id, OpenKeys> ROWS = Topic.table(
-            "open-keys", Progress.Id.class, OpenKeys.class, row -> row.id().topic());
+    static final RecordTable<Progress.Id, OpenKeys> ROWS =
+            RecordTable.of("open-keys", Progress.Id.class, OpenKeys.class);
 
     /** The hash of a message without a key, which waits for no other. */
     public static final long NO_KEY = 0;

@@ -1,8 +1,8 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.batch.Batch;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +15,8 @@ import java.util.Optional;
  * @param batches the latest batches, oldest first
  * @param usedAtNanos the time of the last batch
  */
-public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos) {
-    static final RecordTable<Id, Producer> ROWS = Topic.table(
-            "queue-producers", Id.class, Producer.class, row -> row.id().topic());
+public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos) implements TopicRow {
+    static final RecordTable<Id, Producer> ROWS = RecordTable.of("queue-producers", Id.class, Producer.class);
 
     /** The maximum number of requests that a producer has in flight. */
     private static final int BATCHES_MAX = 5;
@@ -64,5 +63,10 @@ public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos
     /** The sequence number of its last message. */
     public int lastNumber() {
         return batches.get(batches.size() - 1).last;
+    }
+
+    @Override
+    public int topicNumber() {
+        return id.topic();
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.state.membership.Group;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordTable;
 import java.util.ArrayList;
@@ -28,8 +27,7 @@ import java.util.stream.LongStream;
  */
 public record Progress(
         Id id, String group, long committed, long next, String note, long deadAtNanos, List<Span> spans) {
-    static final RecordTable<Id, Progress> ROWS = Topic.table(
-            "group-progress", Id.class, Progress.class, row -> row.id().topic());
+    static final RecordTable<Id, Progress> ROWS = RecordTable.of("group-progress", Id.class, Progress.class);
 
     /**
      * New messages are delivered only while fewer than this many are unacknowledged. One poll adds
@@ -92,6 +90,11 @@ public record Progress(
     /** The number of further messages that may be unacknowledged. */
     public int room() {
         return (int) Math.max(0, OPEN_MAX - openCount());
+    }
+
+    /** Whether new messages below {@code end} wait only because too many are open. */
+    public boolean blocks(long end) {
+        return next < end && room() == 0;
     }
 
     public long openCount() {

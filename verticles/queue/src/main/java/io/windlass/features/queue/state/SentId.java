@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
@@ -17,7 +18,7 @@ public record SentId(
         int partition,
         long offset,
         long endsAtNanos,
-        @Since(4) int content) {
+        @Since(4) int content) implements TopicRow {
     static final RecordTable<Id, SentId> ROWS = RecordTable.of("sent-ids", Id.class, SentId.class);
 
     /** In place of an offset: the message is delivered later. */
@@ -29,4 +30,9 @@ public record SentId(
 
     /** A message id, scoped to its topic. */
     public record Id(int topic, Id128 message) {}
+
+    @Override
+    public int topicNumber() {
+        return id.topic();
+    }
 }

@@ -5,6 +5,7 @@ import io.windlass.features.queue.state.topic.Range;
 import io.windlass.features.queue.state.topic.SpreadTopics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicConfig;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.Since;
@@ -47,9 +48,14 @@ public final class Spreads {
      *
      * @param logs the number of founded logs
      */
-    record Share(int topic, int first, int logs, @Since(4) List<Range> ranges) {
+    record Share(int topic, int first, int logs, @Since(4) List<Range> ranges) implements TopicRow {
         boolean has(int partition) {
             return first == (ranges.isEmpty() ? partition % logs : Range.shift(ranges, partition));
+        }
+
+        @Override
+        public int topicNumber() {
+            return topic;
         }
     }
 

@@ -2,8 +2,8 @@ package io.windlass.features.queue.state;
 
 import io.windlass.features.queue.state.index.IndexNode;
 import io.windlass.features.queue.state.topic.BatchLocation;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -24,16 +24,10 @@ public final class TimeBounds {
     private static final int RUN_BATCHES = 256;
     private static final int RUNS_MAX = 256;
 
-    private static final RecordTable<TopicPartition.Id, Newest> NEWEST = Topic.table(
-            "newest-timestamps",
-            TopicPartition.Id.class,
-            Newest.class,
-            row -> row.lane().topic());
-    private static final RecordTable<TopicPartition.Id, Older> OLDER = Topic.table(
-            "older-timestamps",
-            TopicPartition.Id.class,
-            Older.class,
-            row -> row.lane().topic());
+    private static final RecordTable<TopicPartition.Id, Newest> NEWEST =
+            RecordTable.of("newest-timestamps", TopicPartition.Id.class, Newest.class);
+    private static final RecordTable<TopicPartition.Id, Older> OLDER =
+            RecordTable.of("older-timestamps", TopicPartition.Id.class, Older.class);
     static final List<RowType<?>> TABLES = List.of(NEWEST, OLDER);
 
     /** Later than any arrival, and far from an overflow. */
@@ -68,11 +62,21 @@ public final class TimeBounds {
         }
     }
 
-    record Newest(TopicPartition.Id lane, Run run) {}
+    record Newest(TopicPartition.Id lane, Run run) implements TopicRow {
+        @Override
+        public int topicNumber() {
+            return lane.topic();
+        }
+    }
 
     record Older(
             TopicPartition.Id lane,
-            @Property(value = "The runs.", max = RUNS_MAX) List<Run> runs) {}
+            @Property(value = "The runs.", max = RUNS_MAX) List<Run> runs) implements TopicRow {
+        @Override
+        public int topicNumber() {
+            return lane.topic();
+        }
+    }
 
     TimeBounds(TableSource source, Topics topics) {
         this.topics = topics;

@@ -77,6 +77,7 @@ public final class Topics {
     public final Records<TopicPartition.Id, OffsetGaps> gaps;
     public final TimeBounds timestamps;
     public final Records<Long, LargeBatch> largeBatches;
+    public final RowHolders holders = new RowHolders(this);
     public final OrphanSearch orphans = new OrphanSearch(this);
 
     private final Records<Integer, Counter> counters;
@@ -278,9 +279,7 @@ public final class Topics {
         return Math.max(lane.start(), transactions.firstOpen(lane.id()).orElse(lane.end()));
     }
 
-    /**
-     * Appends a batch of {@code count} messages. {@code place} must start at the end of the lane.
-     */
+    /** Appends a batch of {@code count} messages. {@code place} must start at the end of the lane. */
     public void append(TopicPartition lane, BatchLocation place, long count) {
         Optional<IndexPage> last = pages.find(IndexPage.Id.of(lane.id(), lane.lastPage()));
         boolean fits = last.isPresent() && last.get().places().takes(place);

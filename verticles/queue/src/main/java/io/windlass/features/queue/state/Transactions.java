@@ -4,8 +4,8 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.BatchLocation;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
@@ -26,22 +26,13 @@ public final class Transactions {
     /** With the three other tags, as many as the index can tell apart. */
     private static final int WRITERS_MAX = 1_000;
 
-    private static final RecordTable<TopicPartition.Id, Writers> WRITERS = Topic.table(
-            "open-transactions",
-            TopicPartition.Id.class,
-            Writers.class,
-            row -> row.lane().topic());
-    private static final RecordTable<Staged.Id, Staged> STAGED = Topic.table(
-            "staged-offsets",
-            Staged.Id.class,
-            Staged.class,
-            row -> row.id().progress().topic());
+    private static final RecordTable<TopicPartition.Id, Writers> WRITERS =
+            RecordTable.of("open-transactions", TopicPartition.Id.class, Writers.class);
+    private static final RecordTable<Staged.Id, Staged> STAGED =
+            RecordTable.of("staged-offsets", Staged.Id.class, Staged.class);
 
-    private static final RecordTable<Progress.Id, Committers> COMMITTERS = Topic.table(
-            "offset-committers",
-            Progress.Id.class,
-            Committers.class,
-            row -> row.progress().topic());
+    private static final RecordTable<Progress.Id, Committers> COMMITTERS =
+            RecordTable.of("offset-committers", Progress.Id.class, Committers.class);
 
     static final List<RowType<?>> TABLES = List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED, COMMITTERS);
 
@@ -62,14 +53,24 @@ public final class Transactions {
             TopicPartition.Id lane,
 
             @Property(value = "The transactions.", max = WRITERS_MAX)
-            List<Writer> all) {}
+            List<Writer> all) implements TopicRow {
+        @Override
+        public int topicNumber() {
+            return lane.topic();
+        }
+    }
 
     /** An open transaction in a lane; its batches have {@code tag} in the index. */
     record Writer(long producer, int epoch, int tag, long offset) {}
 
     /** An offset of a group that counts when its transaction commits. */
-    record Staged(Id id, String group, String topic, long offset, String note) {
+    record Staged(Id id, String group, String topic, long offset, String note) implements TopicRow {
         record Id(Progress.Id progress, long producer) {}
+
+        @Override
+        public int topicNumber() {
+            return id.progress().topic();
+        }
     }
 
     /**
@@ -80,7 +81,12 @@ public final class Transactions {
             Progress.Id progress,
 
             @Property(value = "The producers.", max = WRITERS_MAX)
-            List<Long> producers) {}
+            List<Long> producers) implements TopicRow {
+        @Override
+        public int topicNumber() {
+            return progress.topic();
+        }
+    }
 
     Transactions(TableSource source, Topics topics) {
         this.topics = topics;

@@ -14,6 +14,7 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -50,6 +51,11 @@ public record AppendFragment(Topic.Id topic, int partition, long id, int wholeBy
     @Override
     public int bytes() {
         return fragment.bytes().capacity();
+    }
+
+    @Override
+    public Growth growth(Topics state) {
+        return Growth.NONE;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Range;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -68,6 +69,11 @@ public record ClaimMessageIds(Topic.Id topic, List<Claim> claims) implements Que
                 .ifPresent(found -> state.messageIds.need(
                         found, claims.stream().map(Claim::key).toList()));
         return 0;
+    }
+
+    @Override
+    public Growth growth(Topics state) {
+        return Growth.NONE;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Edit;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -34,6 +35,11 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return state.topics.contains(change.id());
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics state) {
+        return Optional.of(change.id().holder());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.rule.AddsRows;
@@ -48,6 +49,11 @@ public record PutTopic(
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return state.topics.contains(id);
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics state) {
+        return Optional.of(id.holder());
     }
 
     @Override

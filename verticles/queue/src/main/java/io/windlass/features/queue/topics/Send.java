@@ -14,6 +14,8 @@ import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -63,6 +65,22 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
                     .ifPresent(found -> state.messageIds.need(found, ClaimMessageIds.withClaims(state, found, ids)));
         }
         return 0;
+    }
+
+    /** Only delayed messages stay in memory. */
+    @Override
+    public Growth growth(Topics state) {
+        return delayed().isPresent() ? Growth.NEW_ITEM : Growth.NONE;
+    }
+
+    @Override
+    public Optional<Holder> holder(Topics state) {
+        return Optional.of(topic.holder());
+    }
+
+    /** The first part with a time of delivery. */
+    public Optional<Part> delayed() {
+        return parts.stream().filter(part -> part.deliverAtNanos > 0).findFirst();
     }
 
     @Override

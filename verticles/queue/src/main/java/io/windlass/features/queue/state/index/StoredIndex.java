@@ -1,8 +1,8 @@
 package io.windlass.features.queue.state.index;
 
 import io.windlass.features.queue.state.topic.BatchLocation;
-import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
+import io.windlass.features.queue.state.topic.TopicRow;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -26,15 +26,13 @@ public record StoredIndex(
         long trimmedBytes,
 
         @Property(value = "The roots.", max = StoredIndex.ROOTS_MAX)
-        List<IndexNode> roots) {
+        List<IndexNode> roots)
+        implements TopicRow {
     /** Eight roots on each of more levels than offsets can fill. */
     static final int ROOTS_MAX = IndexNode.CHILDREN * 20;
 
-    public static final RecordTable<TopicPartition.Id, StoredIndex> ROWS = Topic.table(
-            "stored-indexes",
-            TopicPartition.Id.class,
-            StoredIndex.class,
-            row -> row.lane().topic());
+    public static final RecordTable<TopicPartition.Id, StoredIndex> ROWS =
+            RecordTable.of("stored-indexes", TopicPartition.Id.class, StoredIndex.class);
 
     public IndexNode newest() {
         return roots.get(roots.size() - 1);
@@ -107,5 +105,10 @@ public record StoredIndex(
         List<EventRange> ranges = new ArrayList<>(roots.get(0).rangesFrom(oldest));
         roots.stream().skip(1).forEach(root -> ranges.addAll(root.ranges()));
         return ranges;
+    }
+
+    @Override
+    public int topicNumber() {
+        return lane.topic();
     }
 }

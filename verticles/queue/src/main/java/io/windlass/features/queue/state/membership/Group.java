@@ -2,6 +2,7 @@ package io.windlass.features.queue.state.membership;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
@@ -39,12 +40,19 @@ public record Group(
     /** An empty, unused group is deleted after 30 days. */
     private static final long IDLE_NANOS = 30 * 86_400_000_000_000L;
 
+    private static final Holder.Kind HOLDER =
+            new Holder.Kind("consumer group", "acknowledge its messages, or redrive or delete its dead letters");
+
     /** Identifies a group. */
     public record Id(
             @Tenant int tenant,
 
             @Property(value = "The consumer group.", example = "shipping")
             String group) {
+        public Holder holder() {
+            return HOLDER.of(Math.max(0, tenant), group);
+        }
+
         /** A fixed-size hash of the id, for use in other rows' keys. */
         public Id128 code() {
             return Hashes.ofTenantText(tenant, group);

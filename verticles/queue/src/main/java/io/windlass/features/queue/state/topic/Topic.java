@@ -1,13 +1,13 @@
 package io.windlass.features.queue.state.topic;
 
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 
 /**
  * A topic: a row, and the body of answers.
@@ -29,11 +29,7 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The characters of names, as Kafka allows them. */
     public static final String NAME = "^[a-zA-Z0-9._-]{1,249}$";
 
-    /** A table whose rows belong to the topic with the number {@code topic}. */
-    public static <K, R extends Record> RecordTable<K, R> table(
-            String name, Class<K> key, Class<R> row, ToIntFunction<R> topic) {
-        return RecordTable.of(name, key, row);
-    }
+    private static final Holder.Kind HOLDER = new Holder.Kind("topic", "purge its delayed messages or delete it");
 
     /** Identifies a topic. */
     public record Id(
@@ -41,6 +37,10 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
 
             @PartitionKey @Property(value = "The topic.", example = "orders", pattern = NAME, max = 249)
             String topic) {
+        public Holder holder() {
+            return HOLDER.of(Math.max(0, tenant), topic);
+        }
+
         public Route route() {
             return Route.of(tenant, topic);
         }

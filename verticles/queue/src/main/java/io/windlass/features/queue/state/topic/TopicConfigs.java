@@ -6,12 +6,16 @@ import io.windlass.kernel.table.TableSource;
 
 /** The {@link TopicConfig} of each topic that was created or changed in format 3. */
 public final class TopicConfigs {
-    public static final RecordTable<Integer, Row> ROWS =
-            Topic.table("topic-configs", Integer.class, Row.class, Row::topic);
+    public static final RecordTable<Integer, Row> ROWS = RecordTable.of("topic-configs", Integer.class, Row.class);
 
     private final Records<Integer, Row> rows;
 
-    record Row(int topic, TopicConfig config) {}
+    record Row(int topic, TopicConfig config) implements TopicRow {
+        @Override
+        public int topicNumber() {
+            return topic;
+        }
+    }
 
     public TopicConfigs(TableSource source) {
         this.rows = ROWS.in(source);

@@ -15,9 +15,9 @@ import io.windlass.kernel.record.RecordTable;
  * @param dueAtNanos when the oldest batch expires; 0 for immediately
  */
 public record TopicPartition(
-        Id id, long firstPage, long lastPage, long start, long end, long bytes, Keeping keeping, long dueAtNanos) {
-    public static final RecordTable<Id, TopicPartition> ROWS =
-            Topic.table("lanes", Id.class, TopicPartition.class, row -> row.id().topic());
+        Id id, long firstPage, long lastPage, long start, long end, long bytes, Keeping keeping, long dueAtNanos)
+        implements TopicRow {
+    public static final RecordTable<Id, TopicPartition> ROWS = RecordTable.of("lanes", Id.class, TopicPartition.class);
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -84,5 +84,10 @@ public record TopicPartition(
     /** Whether the oldest batch is due for removal. */
     public boolean hasExpired(BatchLocation oldest, long nowNanos) {
         return !isEmpty() && (isFull(oldest.bytes()) || oldest.timeNanos() + keeping.nanos <= nowNanos);
+    }
+
+    @Override
+    public int topicNumber() {
+        return id.topic();
     }
 }
