@@ -3,16 +3,12 @@ package io.windlass.features.queue;
 import io.windlass.base.wire.Hashes;
 import io.windlass.features.queue.groups.Bury;
 import io.windlass.features.queue.groups.EndJoining;
-import io.windlass.features.queue.groups.ForgetLetters;
 import io.windlass.features.queue.groups.Leave;
 import io.windlass.features.queue.groups.RemoveGroup;
 import io.windlass.features.queue.groups.ReviseQueue;
 import io.windlass.features.queue.outbox.OutboxTimers;
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Delivery;
-import io.windlass.features.queue.state.Producer;
 import io.windlass.features.queue.state.Progress;
-import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.IndexNode;
 import io.windlass.features.queue.state.index.LaneIndex;
@@ -21,9 +17,6 @@ import io.windlass.features.queue.state.membership.GroupMember;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.features.queue.topics.Deliver;
 import io.windlass.features.queue.topics.ForgetFragments;
-import io.windlass.features.queue.topics.ForgetProducers;
-import io.windlass.features.queue.topics.ForgetSentIds;
-import io.windlass.features.queue.topics.RemoveOrphans;
 import io.windlass.features.queue.topics.StoreIndex;
 import io.windlass.features.queue.topics.TopicPlans;
 import io.windlass.features.queue.topics.Trim;
@@ -48,7 +41,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -82,11 +74,9 @@ interface QueueDueWork
         messages(committed, deadlines, due);
         indexes(committed, due);
         groups(committed.readers, deadlines, due);
-        forget(committed.deliveries.byEnd.due(deadlines, DUE_MAX), Delivery::id, ForgetLetters::new, due);
-        forget(committed.deliveries.obsolete(), id -> id, ForgetLetters::new, due);
+        due.addAll(EndedRows.due(committed, deadlines));
         due.addAll(TransactionTimers.due(committed, deadlines));
         due.addAll(OutboxTimers.due(committed, deadlines));
-        committed.orphans.next(deadlines).map(RemoveOrphans::new).ifPresent(due::add);
         return due;
     }
 
@@ -126,23 +116,9 @@ interface QueueDueWork
         }
         rows.schedule.due(deadlines).limit(DUE_MAX).map(Deliver::new).forEach(due::add);
         rows.messageIds.due(deadlines, DUE_MAX).forEach(topic -> due.add(new TurnIds(topic)));
-        forget(rows.sentIdsByEnd.due(deadlines, DUE_MAX), SentId::id, ForgetSentIds::new, due);
-        Deadlines idle = deadlines.delayedBy(ForgetProducers.IDLE_NANOS);
-        forget(rows.producersByUse.due(idle, DUE_MAX), Producer::id, ForgetProducers::new, due);
         rows.largeBatches.sample(Hashes.mix(deadlines.nowNanos()), DUE_MAX).stream()
                 .filter(row -> row.isGone(rows, deadlines))
                 .forEach(row -> due.add(new ForgetFragments(row.id())));
-    }
-
-    /** Adds one command for the keys of all {@code expired} rows, if there are any. */
-    private static <R, K> void forget(
-            List<R> expired,
-            Function<R, K> key,
-            Function<List<K>, Command<Topics>> command,
-            List<Command<Topics>> due) {
-        if (!expired.isEmpty()) {
-            due.add(command.apply(expired.stream().map(key).toList()));
-        }
     }
 
     /** A command stores one node. */

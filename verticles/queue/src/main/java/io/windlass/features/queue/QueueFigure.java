@@ -120,7 +120,7 @@ public record QueueFigure(Kind kind, int tenant, String topic, String group) {
             Progress progress = rows.readers.shown(rows.readers.progress(group, lane));
             long behind = rows.readers.lag(progress, lane);
             open += progress.openCount();
-            dead += rows.deliveries.countDead(progress.id());
+            dead += rows.deliveries.letters.count(progress.id());
             if (behind > 0) {
                 lag += behind;
                 byAge.put(rows.indexes.sequenceNear(lane, progress.oldest()), progress);

@@ -42,6 +42,7 @@ import io.windlass.features.queue.outbox.OutboxEvent;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.AddLogs;
 import io.windlass.features.queue.topics.AppendFragment;
+import io.windlass.features.queue.topics.ArchiveSentIds;
 import io.windlass.features.queue.topics.BeginIncarnation;
 import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.features.queue.topics.ConfigureTopic;
@@ -134,6 +135,7 @@ final class QueueMessages {
             Compact.class,
             AppendFragment.class,
             ForgetFragments.class,
+            ArchiveSentIds.class,
             EvictProducers.class,
             CoordinatorCommand.class,
             ParticipantCommand.class,
@@ -182,6 +184,7 @@ final class QueueMessages {
             Compacted.class,
             AppendFragment.FragmentAppended.class,
             ForgetFragments.FragmentsForgotten.class,
+            ArchiveSentIds.SentIdsArchived.class,
             EvictProducers.ProducersEvicted.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,

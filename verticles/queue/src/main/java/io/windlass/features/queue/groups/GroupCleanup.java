@@ -15,6 +15,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,7 +67,9 @@ public final class GroupCleanup {
     public record FindObsolete() implements RowLookup<Topics, Optional<ForgetLetters>> {
         @Override
         public Optional<ForgetLetters> read(Topics rows, Moment now) {
-            return Optional.of(rows.deliveries.obsolete())
+            Predicate<Progress.Id> isOfDeletedGroup = id -> !rows.readers.progress.contains(id)
+                    && rows.numbered(id.topic()).isPresent();
+            return Optional.of(rows.deliveries.letters.obsolete(isOfDeletedGroup, Deliveries.BATCH_MAX))
                     .filter(ids -> !ids.isEmpty())
                     .map(ForgetLetters::new);
         }

@@ -32,10 +32,14 @@ public record Redrive(Topic.Id topic, String reason, List<Delivery.Id> letters) 
     }
 
     /** Reserves capacity for one open message; returns false if the group is gone or full. */
-    public static boolean isTaken(Topics state, Progress.Id id, Map<Progress.Id, Integer> room) {
-        int left = room.computeIfAbsent(
-                id, one -> state.readers.progress.find(one).map(Progress::room).orElse(0));
+    private static boolean isTaken(Topics state, Progress.Id id, Map<Progress.Id, Integer> room) {
+        int left = room.computeIfAbsent(id, one -> room(state, one));
         room.put(id, left - 1);
         return left > 0;
+    }
+
+    /** The number of dead letters that a group can take back in a lane. */
+    public static int room(Topics state, Progress.Id id) {
+        return state.readers.progress.find(id).map(Progress::room).orElse(0);
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.queue.http;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.queue.groups.DeleteLetters;
 import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
@@ -8,6 +9,7 @@ import io.windlass.features.queue.state.Delivery;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.state.membership.Group;
 import io.windlass.features.queue.state.topic.Spreading;
 import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.kernel.answer.Answer;
@@ -21,12 +23,11 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Unpacker;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The HTTP endpoints of dead letters. */
 public final class LetterEndpoints {
@@ -72,13 +73,18 @@ public final class LetterEndpoints {
 
         @Override
         public Finding<Topics> ask(Topics committed, Moment now, Consumer<Letters> found) {
-            return find(
-                    committed,
-                    topic,
-                    group,
-                    id -> partition.orElse(id.partition()) == id.partition()
-                            && offset.orElse(id.offset()) == id.offset(),
-                    found);
+            return find(committed, topic, group, lanes -> select(committed.deliveries, lanes), found);
+        }
+
+        private List<Delivery.Id> select(Deliveries rows, Stream<Progress.Id> all) {
+            Stream<Progress.Id> lanes = all.filter(id -> partition.orElse(id.partition()) == id.partition());
+            if (offset.isEmpty()) {
+                return rows.letters.oldest(lanes, 0, lane -> Deliveries.BATCH_MAX, Deliveries.BATCH_MAX);
+            }
+            return lanes.map(lane -> lane.at(offset.get()))
+                    .filter(id -> rows.dead(id).isPresent() && !rows.isObsolete(id))
+                    .limit(Deliveries.BATCH_MAX)
+                    .toList();
         }
     }
 
@@ -119,9 +125,13 @@ public final class LetterEndpoints {
         @Override
         public Finding<Topics> ask(Topics committed, Moment now, Consumer<Letters> found) {
             // A group without room must not use up the places of the others.
-            Map<Progress.Id, Integer> room = new HashMap<>();
             return find(
-                    committed, read.topic, read.group, id -> Redrive.isTaken(committed, id.progress(), room), found);
+                    committed,
+                    read.topic,
+                    read.group,
+                    lanes -> committed.deliveries.letters.oldest(
+                            lanes, 0, lane -> Redrive.room(committed, lane), Deliveries.BATCH_MAX),
+                    found);
         }
     }
 
@@ -129,20 +139,18 @@ public final class LetterEndpoints {
             Topics committed,
             Topic.Id id,
             Optional<String> group,
-            Predicate<Delivery.Id> isWanted,
+            Function<Stream<Progress.Id>, List<Delivery.Id>> selection,
             Consumer<Letters> found) {
         Optional<Topic> topic = committed.topics.find(id);
         if (topic.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
         }
-        List<Delivery.Id> ids = committed
+        Optional<Id128> code = group.map(name -> new Group.Id(id.tenant(), name).code());
+        List<Delivery.Id> ids = selection.apply(committed
                 .deliveries
-                .of(topic.get(), 0)
-                .filter(letter -> group.isEmpty() || group.get().equals(letter.group()))
-                .map(Delivery::id)
-                .filter(isWanted)
-                .limit(Deliveries.BATCH_MAX)
-                .toList();
+                .letters
+                .lanes(topic.get())
+                .filter(lane -> code.isEmpty() || code.get().equals(lane.group())));
         return Lookup.done(found, new Letters(ids, committed.spreads.has(topic.get())));
     }
 }

@@ -72,11 +72,7 @@ public final class ReadLetters implements Plan<Topics> {
             return committed
                     .topics
                     .find(topic)
-                    .map(found -> committed
-                            .deliveries
-                            .of(found, after)
-                            .limit(limit + 1L)
-                            .toList())
+                    .map(found -> committed.deliveries.letters.page(found, after, limit + 1))
                     .orElse(List.of());
         }
     }
@@ -167,8 +163,7 @@ public final class ReadLetters implements Plan<Topics> {
             if (committed.spreads.has(topic.get()) != isSpread) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
-            List<Delivery> letters =
-                    committed.deliveries.of(topic.get(), after).limit(room + 1L).toList();
+            List<Delivery> letters = committed.deliveries.letters.page(topic.get(), after, room + 1);
             List<LaneIndex> indexes = letters.stream()
                     .map(letter -> index(committed, letter.id()))
                     .toList();

@@ -1,9 +1,12 @@
 package io.windlass.features.queue.state;
 
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,13 +14,17 @@ import java.util.stream.Stream;
 
 /** The committed delayed messages that wait, by their time and then in the order of their sending. */
 public final class DelaySchedule implements RecordFollower<Delayed> {
-    private static final int ENTRY_BYTES = 72;
+    /** A slot and its nodes in two trees. */
+    private static final int ENTRY_BYTES = 112;
+
+    private static final int LANE_BYTES = 160;
+    private static final Comparator<Slot> AS_SENT =
+            Comparator.comparingLong(Slot::sequence).thenComparingInt(Slot::part);
 
     private final Topics topics;
-    private final Set<Slot> slots = new TreeSet<>(Comparator.comparingLong(Slot::timeNanos)
-            .thenComparingLong(Slot::sequence)
-            .thenComparingInt(Slot::part));
-    private final Map<Integer, Integer> counts = new HashMap<>();
+    private final Set<Slot> slots =
+            new TreeSet<>(Comparator.comparingLong(Slot::timeNanos).thenComparing(AS_SENT));
+    private final Map<TopicPartition.Id, Set<Slot>> byLane = new LinkedHashMap<>();
 
     private record Slot(long timeNanos, long sequence, int part) {
         Slot(Delayed row) {
@@ -37,7 +44,29 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
 
     /** The number of waiting messages, by the number of their topic. */
     public Map<Integer, Integer> counts() {
+        Map<Integer, Integer> counts = new HashMap<>();
+        byLane.forEach((lane, waiting) -> counts.merge(lane.topic(), waiting.size(), Integer::sum));
         return counts;
+    }
+
+    /** Whether the message that was sent at {@code sequence} was purged, or its topic deleted. For rules too. */
+    public boolean isObsolete(TopicPartition.Id lane, long sequence) {
+        return topics.lane(lane).filter(found -> !found.keeping().isDeleted()).isEmpty()
+                || topics.purges
+                        .find(lane)
+                        .filter(purge -> purge.sequence() > sequence)
+                        .isPresent();
+    }
+
+    /** Some of the messages that will never be delivered. */
+    public List<Delayed> obsolete(int limit) {
+        return byLane.entrySet().stream()
+                .flatMap(lane -> lane.getValue().stream().takeWhile(slot -> isObsolete(lane.getKey(), slot.sequence)))
+                .limit(limit)
+                .map(slot -> topics.delayed
+                        .find(new Delayed.Id(slot.sequence, slot.part))
+                        .orElseThrow())
+                .toList();
     }
 
     /** Whether a message for a time that has passed could overtake one that waits for it. For rules. */
@@ -57,20 +86,24 @@ public final class DelaySchedule implements RecordFollower<Delayed> {
 
     @Override
     public void leaves(int row, Delayed message) {
-        if (slots.remove(new Slot(message))) {
-            counts.compute(message.lane().topic(), (topic, count) -> count == 1 ? null : count - 1);
+        Slot slot = new Slot(message);
+        if (slots.remove(slot)) {
+            byLane.get(message.lane()).remove(slot);
+            byLane.remove(message.lane(), Set.of());
         }
     }
 
     @Override
     public void enters(int row, Delayed message) {
-        if (message.isWaiting() && slots.add(new Slot(message))) {
-            counts.merge(message.lane().topic(), 1, Integer::sum);
+        Slot slot = new Slot(message);
+        if (message.isWaiting() && slots.add(slot)) {
+            byLane.computeIfAbsent(message.lane(), none -> new TreeSet<>(AS_SENT))
+                    .add(slot);
         }
     }
 
     @Override
     public long memoryBytes() {
-        return (long) (slots.size() + counts.size()) * ENTRY_BYTES;
+        return (long) slots.size() * ENTRY_BYTES + (long) byLane.size() * LANE_BYTES;
     }
 }

@@ -1,22 +1,15 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.features.queue.state.topic.Topic;
-import io.windlass.kernel.record.RecordFollower;
+import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** The {@link Delivery} rows of all groups. */
-public final class Deliveries implements RecordFollower<Delivery> {
+public final class Deliveries {
     /** The most messages in one command. */
     public static final int BATCH_MAX = 1_000;
 
@@ -24,23 +17,20 @@ public final class Deliveries implements RecordFollower<Delivery> {
     private static final int RECEIPT_MAX = (1 << 29) - 1;
 
     private static final int FEW_ROWS = 10_000;
-    private static final int ENTRY_BYTES = 64;
     private static final String SILENCE = "not acknowledged in time";
     private static final String REFUSAL = "refused by its reader";
 
     public final Records<Delivery.Id, Delivery> all;
     public final SortedRecords<Delivery> byEnd;
-    private final SortedRecords<Delivery> byPlace;
+    public final DeadLetters letters;
     private final Topics topics;
-    private final Map<Progress.Id, NavigableSet<Long>> deadOffsets = new LinkedHashMap<>();
-    private long deadCount;
 
     Deliveries(TableSource source, Topics topics) {
         this.topics = topics;
         this.all = Delivery.ROWS.in(source);
         this.byEnd = all.sortedBy(Delivery::endsAtNanos, Delivery::isDead);
-        this.byPlace = all.sortedBy(Delivery::place, Delivery::isDead);
-        all.follow(this);
+        this.letters = new DeadLetters(topics);
+        all.follow(letters);
     }
 
     /** Whether the log has the rules of format 4. Until then its events change the rows as their releases do. */
@@ -123,65 +113,15 @@ public final class Deliveries implements RecordFollower<Delivery> {
         }
     }
 
-    /** Returns a topic's committed dead letters numbered above {@code after}, oldest first. */
-    public Stream<Delivery> of(Topic topic, long after) {
-        return Stream.iterate(
-                        next(topic, after),
-                        Optional::isPresent,
-                        last -> next(topic, last.get().number()))
-                .map(Optional::get)
-                .filter(letter -> !isObsolete(letter.id()));
-    }
-
-    private Optional<Delivery> next(Topic topic, long after) {
-        return byPlace
-                .between(Delivery.place(topic.number(), after + 1), Delivery.place(topic.number(), -1), 1)
-                .stream()
-                .findFirst();
-    }
-
     /** Whether the message or the group of a dead letter is gone. */
     public boolean isObsolete(Delivery.Id id) {
-        return !topics.readers.progress.contains(id.progress())
-                || topics.lane(id.progress().lane())
-                        .filter(lane -> lane.start() <= id.offset())
-                        .isEmpty();
+        return id.offset() < obsoleteBefore(id.progress());
     }
 
-    /** The next committed dead letters that are obsolete and can be removed. */
-    public List<Delivery.Id> obsolete() {
-        return deadOffsets.entrySet().stream()
-                .flatMap(lane -> lane.getValue().stream().map(lane.getKey()::at).takeWhile(this::isObsolete))
-                .limit(isRevised() ? BATCH_MAX : 0)
-                .toList();
-    }
-
-    /** The number of committed dead letters. */
-    public int countDead(Progress.Id id) {
-        return deadOffsets.getOrDefault(id, Collections.emptyNavigableSet()).size();
-    }
-
-    @Override
-    public void leaves(int row, Delivery letter) {
-        if (letter.isDead()) {
-            deadOffsets.get(letter.id().progress()).remove(letter.id().offset());
-            deadOffsets.remove(letter.id().progress(), Collections.emptyNavigableSet());
-            deadCount--;
-        }
-    }
-
-    @Override
-    public void enters(int row, Delivery letter) {
-        if (letter.isDead()) {
-            deadOffsets
-                    .computeIfAbsent(letter.id().progress(), none -> new TreeSet<>())
-                    .add(letter.id().offset());
-            deadCount++;
-        }
-    }
-
-    @Override
-    public long memoryBytes() {
-        return (deadCount + 3L * deadOffsets.size()) * ENTRY_BYTES;
+    long obsoleteBefore(Progress.Id id) {
+        return topics.lane(id.lane())
+                .filter(lane -> topics.readers.progress.contains(id))
+                .map(TopicPartition::start)
+                .orElse(Long.MAX_VALUE);
     }
 }

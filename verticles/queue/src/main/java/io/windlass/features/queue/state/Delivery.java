@@ -37,9 +37,6 @@ public record Delivery(
         @Since(4) long holder) {
     static final RecordTable<Id, Delivery> ROWS = RecordTable.of("dead-letters", Id.class, Delivery.class);
 
-    private static final int NUMBER_BITS = 32;
-    private static final long NUMBERS = (1L << NUMBER_BITS) - 1;
-
     /** Identifies a row by group ({@code Group.Id.code}) and message position. */
     public record Id(Id128 group, int topic, int partition, long offset) {
         public Progress.Id progress() {
@@ -61,14 +58,5 @@ public record Delivery(
 
     public boolean isDead() {
         return number != 0;
-    }
-
-    /** The sort key that orders dead letters by topic, then number. */
-    static long place(int topic, long number) {
-        return (long) topic << NUMBER_BITS | (number & NUMBERS);
-    }
-
-    long place() {
-        return place(id.topic, number);
     }
 }

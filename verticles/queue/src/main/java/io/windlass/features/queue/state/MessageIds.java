@@ -21,12 +21,14 @@ public final class MessageIds {
     private final Topics topics;
     private final Rows<UsedId> used;
     private final Records<Integer, IdWindow> windows;
+    private final SortedRecords<SentId> delivered;
     private final SortedRecords<IdWindow> byDueTime;
 
     MessageIds(TableSource source, Topics topics) {
         this.topics = topics;
         this.used = source.rows(UsedId.ROWS);
         this.windows = IdWindow.ROWS.in(source);
+        this.delivered = topics.sentIds.sortedBy(SentId::topicNumber, row -> row.offset() != SentId.DELAYED);
         this.byDueTime = windows.sortedBy(IdWindow::dueAtNanos);
     }
 
@@ -77,14 +79,63 @@ public final class MessageIds {
     /** Adds an id; false if the topic has no window. */
     public boolean add(Topic topic, Id128 id, int partition, long offset, int content, Moment moment) {
         Optional<IdWindow> found = window(topic);
-        found.ifPresent(window -> {
-            used.add(
-                    new UsedId(window.scope(0), id, moment.sequence(), moment.timeNanos(), partition, offset, content));
-            if (window.turnsLeft() < IdWindow.LIVE) {
-                windows.put(IdWindow.of(topic, window.generation(), window.turnedAtNanos(), IdWindow.LIVE));
-            }
-        });
+        found.ifPresent(window -> store(
+                topic,
+                window,
+                new UsedId(window.scope(0), id, moment.sequence(), moment.timeNanos(), partition, offset, content)));
         return found.isPresent();
+    }
+
+    private void store(Topic topic, IdWindow window, UsedId row) {
+        used.add(row);
+        if (window.turnsLeft() < IdWindow.LIVE) {
+            windows.put(IdWindow.of(topic, window.generation(), window.turnedAtNanos(), IdWindow.LIVE));
+        }
+    }
+
+    /** Some committed ids that are in memory although their messages have offsets. */
+    public List<SentId> delivered(int limit) {
+        return delivered.between(0, Integer.MAX_VALUE, limit);
+    }
+
+    /** Whether an earlier use has the place of {@code row}, which takes a change of the retention. */
+    public boolean isArchived(Topic topic, SentId row) {
+        return window(topic)
+                .flatMap(window -> used.lookUp(UsedId.key(
+                        window.scope(age(topic, window, row)), row.id().message())))
+                .isPresent();
+    }
+
+    /** Moves an id to the generation in which it was sent, so that it expires at the same time. */
+    public void archive(Topic topic, SentId row, Moment moment) {
+        long sentAt = Math.min(sentAtNanos(topic, row), moment.timeNanos());
+        if (window(topic).isEmpty()) {
+            turn(topic, sentAt);
+        }
+        IdWindow window = window(topic).orElseThrow();
+        int age = age(topic, window, row);
+        // No id may expire in the generation that still takes ids.
+        long since = age == 0 ? Math.max(sentAt, window.turnedAtNanos()) : sentAt;
+        store(
+                topic,
+                window,
+                new UsedId(
+                        window.scope(age),
+                        row.id().message(),
+                        moment.sequence(),
+                        since,
+                        row.partition(),
+                        row.offset(),
+                        row.content()));
+        topics.sentIds.remove(row.id());
+    }
+
+    private static int age(Topic topic, IdWindow window, SentId row) {
+        return window.generation() > 1 && sentAtNanos(topic, row) < window.turnedAtNanos() ? 1 : 0;
+    }
+
+    private static long sentAtNanos(Topic topic, SentId row) {
+        return row.endsAtNanos() - topic.terms().retention().nanos();
     }
 
     /** Follows a change of the topic's retention. */

@@ -4,83 +4,69 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Searches the committed rows for {@link Orphans}, a slice at each call. After a change of the
- * topics it repeats its passes until one finds nothing, so it needs no index and costs nothing at
- * rest.
+ * Searches the committed rows for {@link Orphans}, a slice of each table at each call. After a change of the topics it
+ * repeats its passes until one finds nothing, so it needs no index and costs nothing at rest.
  */
 public final class OrphanSearch {
-    /** The keys of so many rows fit into the smallest frame of the log. */
-    private static final int SLICE_ROWS = 4_000;
+    /** The keys of so many rows of each table fit into the smallest frame of the log. */
+    private static final int SLICE_ROWS = 1_000;
 
     private final Topics topics;
-    private final Map<Integer, Boolean> deleted = new HashMap<>();
-
-    /** The value of {@link Topics#changes} at the start of this pass. */
-    private long passChanges = -1;
-
-    /** The same for the last pass that found nothing. */
-    private long cleanChanges = -1;
-
-    /** The rows that this pass has still to look at, by table. */
-    private final IdentityHashMap<Records<?, ?>, Long> left = new IdentityHashMap<>();
-
-    private boolean hasFound;
-    private int room;
+    private final Pass sentIds = new Pass();
+    private final Pass producers = new Pass();
+    private final Pass deliveries = new Pass();
+    private final Pass progress = new Pass();
 
     OrphanSearch(Topics topics) {
         this.topics = topics;
     }
 
-    /** The orphans in the next slice, if it has any. */
+    /** The orphans in the next slices, if they have any. */
     public Optional<Orphans> next(Deadlines deadlines) {
-        if (cleanChanges == topics.changes()) {
-            return Optional.empty();
-        }
-        deadlines.again();
-        if (left.isEmpty()) {
-            passChanges = topics.changes();
-            hasFound = false;
-        }
-        room = SLICE_ROWS;
-        deleted.clear();
         Orphans found = new Orphans(
-                slice(topics.sentIds, SentId::id, row -> row.id().topic()),
-                slice(topics.delayed, Delayed::id, row -> row.lane().topic()),
-                slice(topics.producers, Producer::id, row -> row.id().topic()),
-                slice(topics.deliveries.all, Delivery::id, row -> row.id().topic()),
-                slice(topics.readers.progress, Progress::id, row -> row.id().topic()));
-        boolean exist = found.exist(topics);
-        hasFound |= exist;
-        if (room > 0) {
-            left.clear();
-            cleanChanges = hasFound ? cleanChanges : passChanges;
-        }
-        return exist ? Optional.of(found) : Optional.empty();
+                sentIds.slice(topics.sentIds, SentId::topicNumber, deadlines),
+                List.of(),
+                producers.slice(topics.producers, Producer::topicNumber, deadlines),
+                deliveries.slice(topics.deliveries.all, row -> row.id().topic(), deadlines),
+                progress.slice(topics.readers.progress, row -> row.id().topic(), deadlines));
+        return found.exist(topics) ? Optional.of(found) : Optional.empty();
     }
 
-    /** Goes from the last row to the first, since a removal moves the last row into the gap. */
-    private <K, R> List<K> slice(Records<K, R> rows, Function<R, K> key, ToIntFunction<R> topic) {
-        List<K> keys = new ArrayList<>();
-        long end = Math.min(rows.count(), left.getOrDefault(rows, Long.MAX_VALUE));
-        for (; end > 0 && room > 0; end--, room--) {
-            R row = rows.at((int) end - 1);
-            if (deleted.computeIfAbsent(topic.applyAsInt(row), this::isDeleted)) {
-                keys.add(key.apply(row));
+    /** Each table has its own pass, so that a large one does not hold up the others. */
+    private final class Pass {
+        /** The value of {@link Topics#changes} at the start of this pass; -1 once it has found a row. */
+        private long cleanChanges = -1;
+
+        private long rowsLeft;
+
+        /** Goes from the last row to the first, since a removal moves the last row into the gap. */
+        <K, R> List<K> slice(Records<K, R> rows, ToIntFunction<R> topic, Deadlines deadlines) {
+            if (rowsLeft == 0) {
+                if (cleanChanges == topics.changes()) {
+                    return List.of();
+                }
+                cleanChanges = topics.changes();
+                rowsLeft = rows.count();
             }
+            deadlines.again();
+            List<K> keys = new ArrayList<>();
+            Map<Integer, Boolean> deleted = new HashMap<>();
+            rowsLeft = Math.min(rowsLeft, rows.count());
+            for (int i = 0; i < SLICE_ROWS && rowsLeft > 0; i++) {
+                R row = rows.at((int) --rowsLeft);
+                if (deleted.computeIfAbsent(
+                        topic.applyAsInt(row), number -> topics.numbered(number).isEmpty())) {
+                    keys.add(rows.table().keyOf(row));
+                    cleanChanges = -1;
+                }
+            }
+            return keys;
         }
-        left.put(rows, end);
-        return keys;
-    }
-
-    private boolean isDeleted(int topic) {
-        return topics.numbered(topic).isEmpty();
     }
 }

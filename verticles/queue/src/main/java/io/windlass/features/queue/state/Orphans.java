@@ -2,9 +2,7 @@ package io.windlass.features.queue.state;
 
 import java.util.List;
 
-/**
- * Rows that belong to deleted topics. Topic numbers are never reused, so nothing reads them again.
- */
+/** Rows of deleted topics, and purged delayed messages. Their keys are never reused, so nothing reads them again. */
 public record Orphans(
         List<SentId.Id> sentIds,
         List<Delayed.Id> delayed,

@@ -9,22 +9,25 @@ import io.windlass.features.queue.state.topic.Topic;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.table.Cut;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** The messages that the topics retain, as of a cut of the rows. Used on one worker. */
 public final class RetainedMessages {
     private final Cut cut;
     private final Map<Topic.Id, Integer> numbers = new HashMap<>();
     private final Map<TopicPartition.Id, Retained> lanes = new HashMap<>();
-    private final Set<Delayed.Id> delayed = new HashSet<>();
     private final Map<Long, EventRange> fragments = new TreeMap<>();
+
+    /** The sorted sequences of the events with delayed messages; null until a file is rewritten. */
+    private long[] delayedEvents;
 
     /** The retained part of a lane. */
     private static final class Retained {
@@ -61,7 +64,6 @@ public final class RetainedMessages {
                 lanes.put(lane.id(), new Retained(lane));
             }
         });
-        Delayed.ROWS.forEach(cut, message -> lane(message.lane()).ifPresent(lane -> delayed.add(message.id())));
         StoredIndex.ROWS.forEach(
                 cut,
                 index -> lane(index.lane())
@@ -85,9 +87,9 @@ public final class RetainedMessages {
     public void forEachRange(Consumer<EventRange> reader) {
         forEachIndexed((lane, range) -> reader.accept(range));
         fragments.values().forEach(reader);
-        Delayed.ROWS.forEach(cut, message -> {
+        Delayed.forEach(cut, message -> {
             long sequence = message.id().sequence();
-            if (delayed.contains(message.id())) {
+            if (lanes.containsKey(message.lane())) {
                 reader.accept(new EventRange(sequence, sequence, message.isWaiting() ? message.bytes() : 0));
             }
         });
@@ -104,11 +106,24 @@ public final class RetainedMessages {
     }
 
     /** Whether a lane may retain, or waits for, a message that was sent with a delay. */
-    public boolean hasDelayed(Topic.Id topic, int partition, Delayed.Id id) {
-        return delayed.contains(id)
+    public boolean hasDelayed(Topic.Id topic, int partition, long sequence) {
+        return Arrays.binarySearch(delayedEvents(), sequence) >= 0
                 || lane(topic, partition)
-                        .filter(lane -> lane.hasDelayed && id.sequence() >= lane.since)
+                        .filter(lane -> lane.hasDelayed && sequence >= lane.since)
                         .isPresent();
+    }
+
+    private long[] delayedEvents() {
+        if (delayedEvents == null) {
+            LongStream.Builder all = LongStream.builder();
+            Delayed.forEach(
+                    cut,
+                    message -> lane(message.lane())
+                            .ifPresent(lane -> all.add(message.id().sequence())));
+            delayedEvents = all.build().toArray();
+            Arrays.sort(delayedEvents);
+        }
+        return delayedEvents;
     }
 
     /** The generations of message ids that are still looked up, by table. */

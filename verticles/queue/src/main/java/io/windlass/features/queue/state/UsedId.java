@@ -7,10 +7,11 @@ import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 
 /**
- * A {@code message_id} of a message that was appended at once. Old rows leave memory for files.
+ * A {@code message_id} of a message that does not wait for its time. Old rows leave memory for files.
  *
  * @param generation see {@link IdWindow#scope}
- * @param sequence of the event with the message
+ * @param sequence of the event that added the row
+ * @param offset {@link SentId#DELAYED} for a delayed message that was purged
  * @param content a checksum of its key, value and headers; 0 before format 4
  */
 public record UsedId(
@@ -21,6 +22,8 @@ public record UsedId(
 
     /** The partition takes the bits above the offset. */
     private static final int OFFSET_BITS = 54;
+
+    private static final long OFFSETS = (1L << OFFSET_BITS) - 1;
 
     /** A row cannot grow, so the checksum takes the last second of the time, and the inverted word shows that. */
     private static final int CONTENT = (1 << 30) - 1;
@@ -81,19 +84,20 @@ public record UsedId(
             words[at + 2] = row.message.low();
             words[at + SEQUENCE] = row.sequence;
             words[at + 4] = row.content == 0 ? row.sentAtNanos : ~((row.sentAtNanos & ~CONTENT) | row.content);
-            words[at + 5] = (long) row.partition << OFFSET_BITS | row.offset;
+            words[at + 5] = (long) row.partition << OFFSET_BITS | (row.offset & OFFSETS);
         }
 
         @Override
         public UsedId read(long[] words, int at) {
             long time = words[at + 4];
+            long offset = words[at + 5] & OFFSETS;
             return new UsedId(
                     words[at],
                     new Id128(words[at + 1], words[at + 2]),
                     words[at + SEQUENCE],
                     time < 0 ? ~time | CONTENT : time,
                     (int) (words[at + 5] >>> OFFSET_BITS),
-                    words[at + 5] & ((1L << OFFSET_BITS) - 1),
+                    offset == OFFSETS ? SentId.DELAYED : offset,
                     time < 0 ? (int) (~time & CONTENT) : 0);
         }
     }

@@ -22,11 +22,7 @@ public record Deliver(Delayed.Id id) implements FreeingCommand {
             return UNCHANGED;
         }
         long offset = state.lane(found.get().lane())
-                .filter(lane -> !lane.keeping().isDeleted())
-                .filter(lane -> state.purges
-                        .find(lane.id())
-                        .filter(purge -> purge.sequence() > id.sequence())
-                        .isEmpty())
+                .filter(lane -> !state.schedule.isObsolete(lane.id(), id.sequence()))
                 .map(TopicPartition::end)
                 .orElse(Delivered.NOWHERE);
         return Outcome.logged(new Delivered(this, offset));

@@ -5,7 +5,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
-/** Rows of deleted topics were removed. */
+/** Rows of deleted topics or purged messages were removed. */
 @Message(value = 0x0895, format = 3)
 public record OrphansRemoved(RemoveOrphans cause) implements QueueEvent {
     @Override

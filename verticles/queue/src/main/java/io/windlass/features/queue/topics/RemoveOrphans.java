@@ -7,7 +7,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
-/** Removes rows of deleted topics. Sent by the node, possibly more than once. */
+/** Removes {@link Orphans}. Sent by the node, possibly more than once. */
 @Message(value = 0x0815, format = 3)
 public record RemoveOrphans(Orphans orphans) implements FreeingCommand {
     @Override

@@ -1,6 +1,5 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
@@ -52,7 +51,7 @@ public record RetainedEvents(RetainedMessages messages) implements NeededEvents<
             return false;
         }
         if (put.offset() == SentId.DELAYED) {
-            return messages.hasDelayed(topic, put.partition(), new Delayed.Id(sequence, part));
+            return messages.hasDelayed(topic, put.partition(), sequence);
         }
         long end = put.offset() + sent.cause().parts().get(part).batch().count();
         return messages.hasBatch(topic, put.partition(), end, sequence);
