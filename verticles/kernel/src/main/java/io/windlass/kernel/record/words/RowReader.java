@@ -4,7 +4,6 @@ import java.util.function.LongFunction;
 
 /** Reads the values of a row in the order in which {@link RowWriter} wrote them. */
 public final class RowReader extends RowPlace {
-    private static final byte[] NOTHING = {};
 
     private final long[] words;
     private final LongFunction<byte[]> store;
@@ -24,7 +23,6 @@ public final class RowReader extends RowPlace {
     /** Reads a byte string. */
     public byte[] text() {
         skipText();
-        long reference = words[word()];
-        return reference == 0 ? NOTHING : store.apply(reference);
+        return RowTexts.get(words[word()], store);
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.kernel.record.words;
 
 import io.windlass.kernel.table.ByteStore;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -46,23 +45,12 @@ public final class RowWriter extends RowPlace {
         text(NOTHING);
     }
 
-    /** Writes a byte string of at most 65,535 bytes. */
+    /** Writes a byte string. One of more than 65,535 bytes needs format 5. */
     public void text(byte[] value) {
         super.skipText();
         long known = before.isPresent() ? before.get()[word()] : 0;
-        if (known != 0) {
-            words[word()] = replaced(known, value);
-        } else if (value.length > 0) {
-            words[word()] = store.orElseThrow().add(value);
+        if (known != 0 || value.length > 0) {
+            words[word()] = RowTexts.replace(known, value, store.orElseThrow());
         }
-    }
-
-    private long replaced(long known, byte[] value) {
-        ByteStore bytes = store.orElseThrow();
-        if (value.length == 0) {
-            bytes.remove(known);
-            return 0;
-        }
-        return Arrays.equals(bytes.get(known), value) ? known : bytes.replace(known, value);
     }
 }
