@@ -5,6 +5,7 @@ import io.windlass.features.queue.compaction.Compacted;
 import io.windlass.features.queue.groups.Acknowledge;
 import io.windlass.features.queue.groups.AcknowledgeBound;
 import io.windlass.features.queue.groups.Acknowledged;
+import io.windlass.features.queue.groups.AllowLargeGroups;
 import io.windlass.features.queue.groups.Assign;
 import io.windlass.features.queue.groups.Assigned;
 import io.windlass.features.queue.groups.Beat;
@@ -136,6 +137,7 @@ final class QueueMessages {
             AppendFragment.class,
             ForgetFragments.class,
             ArchiveSentIds.class,
+            AllowLargeGroups.class,
             EvictProducers.class,
             CoordinatorCommand.class,
             ParticipantCommand.class,
@@ -185,6 +187,7 @@ final class QueueMessages {
             AppendFragment.FragmentAppended.class,
             ForgetFragments.FragmentsForgotten.class,
             ArchiveSentIds.SentIdsArchived.class,
+            AllowLargeGroups.LargeGroupsAllowed.class,
             EvictProducers.ProducersEvicted.class,
             CoordinatorEvent.class,
             ParticipantEvent.class,

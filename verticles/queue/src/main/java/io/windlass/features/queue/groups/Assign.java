@@ -14,7 +14,6 @@ import java.util.Optional;
 /** Stores the partition assignment that a group's leader has computed. */
 @Message(value = 0x0808, format = 2)
 public record Assign(Group.Id group, String member, int generation, List<Share> shares) implements GroupCommand {
-    private static final int BYTES_MAX = 60_000;
 
     /** The partitions of a member. */
     public record Share(String member, Bytes assignment) {}
@@ -40,11 +39,11 @@ public record Assign(Group.Id group, String member, int generation, List<Share> 
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
-        if (shares.stream().anyMatch(share -> share.assignment.size() > BYTES_MAX)) {
-            return Outcome.refused(QueueRejection.GROUP_FULL);
-        }
         boolean isWanted = found.state().phase() == Group.Phase.SYNCING
                 && found.state().leader().equals(member);
-        return isWanted ? Outcome.logged(new Assigned(this)) : UNCHANGED;
+        Outcome<Topics> outcome = isWanted ? Outcome.logged(new Assigned(this)) : UNCHANGED;
+        boolean isLarge =
+                shares.stream().anyMatch(share -> share.assignment.size() > AllowLargeGroups.ASSIGNMENT_BYTES_ABOVE);
+        return isLarge ? new AllowLargeGroups(group).before(outcome, state) : outcome;
     }
 }

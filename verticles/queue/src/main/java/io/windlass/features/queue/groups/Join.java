@@ -35,9 +35,12 @@ public record Join(
         String sharing,
         List<GroupMember.Protocol> protocols)
         implements GroupCommand, AddsRows {
-    private static final int MEMBERS_MAX = 200;
+    /** A join reads all members, so its time bounds their number and the sum of their subscriptions. */
+    private static final int MEMBERS_MAX = 1_000;
+
+    private static final int GROUP_BYTES_MAX = 8 << 20;
     private static final int PROTOCOLS_MAX = 10;
-    private static final int BYTES_MAX = 32_768;
+    private static final int HEAD_BYTES = 1_024;
     private static final int NAME_BYTES_MAX = 256;
 
     boolean isByHttp() {
@@ -46,7 +49,7 @@ public record Join(
 
     @Override
     public int bytes() {
-        return BYTES_MAX;
+        return HEAD_BYTES + size(protocols);
     }
 
     /** Without a reserve, members may join again, and an empty group may get one small member. */
@@ -70,20 +73,25 @@ public record Join(
             return Outcome.refused(state.readers.stranger(found, member));
         }
         Optional<GroupMember> twin = state.readers.twin(found, member).filter(one -> !isByHttp());
-        if (isTooLarge()
-                || (before.isEmpty() && twin.isEmpty() && found.members().size() >= MEMBERS_MAX)) {
-            return Outcome.refused(QueueRejection.GROUP_FULL);
-        }
         List<GroupMember> others = state.readers
                 .members(found)
                 .filter(one -> !one.id().member().equals(member) && !twin.equals(Optional.of(one)))
                 .toList();
+        long bytes = size(protocols)
+                + others.stream().mapToLong(one -> size(one.protocols())).sum();
+        if (isTooLarge() || others.size() >= MEMBERS_MAX || bytes > GROUP_BYTES_MAX) {
+            return Outcome.refused(QueueRejection.GROUP_FULL);
+        }
         if (!fits(found, others)) {
             return Outcome.refused(QueueRejection.PROTOCOL_DIFFERS);
         }
-        if (twin.isPresent()) {
-            return succeed(found, twin.get());
-        }
+        Outcome<Topics> outcome = twin.isPresent() ? succeed(found, twin.get()) : enter(found, before, state);
+        boolean isLarge = others.size() >= AllowLargeGroups.MEMBERS_ABOVE
+                || size(protocols) > AllowLargeGroups.SUBSCRIPTION_BYTES_ABOVE;
+        return isLarge ? new AllowLargeGroups(group).before(outcome, state) : outcome;
+    }
+
+    private Outcome<Topics> enter(Group found, Optional<GroupMember> before, Topics state) {
         return before.isPresent() && isKnown(found, before.get(), state)
                 ? Outcome.answered(Answer.done(out -> out.text("member", member)))
                 : Outcome.logged(new Joined(this));
@@ -118,8 +126,7 @@ public record Join(
         return member.isEmpty()
                 || Stream.of(member, client, sharing).anyMatch(Join::isLong)
                 || protocols.isEmpty()
-                || protocols.size() > PROTOCOLS_MAX
-                || size(protocols) > BYTES_MAX;
+                || protocols.size() > PROTOCOLS_MAX;
     }
 
     private static int size(List<GroupMember.Protocol> protocols) {

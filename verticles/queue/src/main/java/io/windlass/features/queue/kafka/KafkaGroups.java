@@ -95,18 +95,19 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
             if (own.isEmpty()) {
                 return new Finding.Found<>(Answer.rejected(committed.readers.stranger(group, member.id())));
             }
-            found.accept(state(committed.readers, group));
             // If another rebalance has started meanwhile, reply with the completed generation
             // anyway: the member cannot learn that it must rejoin while it is still waiting.
             boolean isReady = isJoining
                     ? own.get().generation() <= group.state().generation()
                     : group.state().phase() != Group.Phase.SYNCING;
-            return isReady
-                    ? Lookup.done()
-                    : new Finding.Awaited<>(
-                            committed.readers.arrivals.in(List.of(group.number())),
-                            waitNanos,
-                            Answer.rejected(QueueRejection.GROUP_REBALANCING));
+            if (isReady) {
+                return Lookup.done(found, state(committed.readers, group));
+            }
+            // Each join changes the group's row, and must not wake all who have joined before.
+            Finding.News news = isJoining
+                    ? committed.readers.sessions.in(List.of(own.get().endsAtNanos()))
+                    : committed.readers.arrivals.in(List.of(group.number()));
+            return new Finding.Awaited<>(news, waitNanos, Answer.rejected(QueueRejection.GROUP_REBALANCING));
         }
     }
 

@@ -46,6 +46,10 @@ public final class ConsumerGroups {
     public final LongPolls<Integer, Group> arrivals = new LongPolls<>(Group::number);
 
     public final LongPolls<Progress.Id, Progress> moves = new LongPolls<>(Progress::id);
+
+    /** By the end of the session, since views see no names. The end of a join phase renews it. */
+    public final LongPolls<Long, GroupMember> sessions = new LongPolls<>(GroupMember::endsAtNanos);
+
     private final Topics topics;
 
     ConsumerGroups(TableSource source, Topics topics) {
@@ -61,6 +65,7 @@ public final class ConsumerGroups {
         this.membersByEnd = members.sortedBy(GroupMember::endsAtNanos);
         this.progressByGroup = progress.sortedBy(one -> one.id().group().high());
         this.progressByDeath = progress.sortedBy(Progress::deadAtNanos);
+        members.follow(sessions);
         groups.follow(arrivals);
         progress.follow(moves);
     }
@@ -69,6 +74,10 @@ public final class ConsumerGroups {
     public Group group(Group.Id id) {
         return groups.find(id)
                 .orElseGet(() -> new Group(id, topics.next(Counter.GROUPS), Group.State.NEW, List.of(), List.of()));
+    }
+
+    public boolean mayBeLarge() {
+        return topics.count(Counter.LARGE_GROUPS) > 0;
     }
 
     public void put(Group group) {

@@ -44,11 +44,15 @@ public final class LongPolls<K, R> implements RecordFollower<R> {
 
     @Override
     public void leaves(int row, R record) {
-        // An update calls enters() next, which wakes the waiters.
+        wake(record);
     }
 
     @Override
     public void enters(int row, R record) {
+        wake(record);
+    }
+
+    private void wake(R record) {
         Set<Runnable> all = waiting.remove(key.apply(record));
         if (all != null) {
             new ArrayList<>(all).forEach(Runnable::run);

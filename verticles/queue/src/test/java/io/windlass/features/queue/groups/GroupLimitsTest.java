@@ -1,0 +1,105 @@
+package io.windlass.features.queue.groups;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.features.queue.Shop;
+import io.windlass.features.queue.batch.Bytes;
+import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.QueueCommand;
+import io.windlass.features.queue.state.membership.Group;
+import io.windlass.features.queue.state.membership.GroupMember;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.feature.contract.JsonText;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GroupLimitsTest {
+    private static final Group.Id GROUP = new Group.Id(0, "shipping");
+
+    private final Shop shop = new Shop();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partitions", "messages", "keys"})
+    void aPollIsToldWhenOpenMessagesKeepNewOnesBack(String share) {
+        shop.put("orders");
+        shop.sendAll("orders", Collections.nCopies(1_000, Map.of("value", "old")));
+        shop.poll("m1", "share", share, "limit", 1_000L);
+        assertTrue(shop.poll("m1", "share", share).contains("\"messages\":[]"));
+
+        shop.send("orders", "value", "fresh");
+        assertTrue(shop.poll("m1", "share", share).contains("too-many-open-messages"));
+
+        shop.answer("ack", "receipts", List.of("orders-0-0-1"));
+        assertTrue(shop.poll("m1", "share", share).contains("fresh"));
+    }
+
+    @Test
+    void aGroupTakesAThousandMembersAndNeedsFormat5BeyondTwoHundred() {
+        for (int i = 0; i < 1_000; i++) {
+            assertEquals(i > 200, shop.state().readers.mayBeLarge());
+            assertInstanceOf(Answer.Accepted.class, submit(join("m".repeat(64) + i, Bytes.NONE)));
+        }
+
+        assertTrue(JsonText.of(submit(join("last", Bytes.NONE))).contains("group-full"));
+        assertEquals(1_000, shop.state().readers.group(GROUP).members().size());
+    }
+
+    @Test
+    void subscriptionsAndAssignmentsOfAnySizeAreKeptAndFreed() {
+        int generation = 0;
+        for (int size : new int[] {10, 65_531, 65_532, 900_000, 10, 900_000}) {
+            byte[] content = new byte[size];
+            new Random(size).nextBytes(content);
+            Bytes bytes = new Bytes(ByteBuffer.wrap(content));
+
+            submit(join("m", bytes));
+            submit(new Assign(GROUP, "m", ++generation, List.of(new Assign.Share("m", bytes))));
+
+            ConsumerGroups readers = shop.state().readers;
+            GroupMember member = readers.member(readers.group(GROUP), "m").orElseThrow();
+            assertEquals(bytes, member.metadata("range"));
+            assertEquals(bytes, member.assignment());
+            assertEquals(generation > 1, readers.mayBeLarge());
+        }
+        long held = memoryBytes();
+        submit(new Leave(GROUP, List.of("m"), /* isForSilence= */ false));
+        assertTrue(held - memoryBytes() > 1_700_000);
+    }
+
+    @Test
+    void theSubscriptionsOfAGroupAreBoundedAsASum() {
+        Bytes large = new Bytes(ByteBuffer.allocate(1_000_000));
+        for (int i = 0; i < 9; i++) {
+            assertEquals(i == 8, JsonText.of(submit(join("m" + i, large))).contains("group-full"));
+        }
+    }
+
+    private long memoryBytes() {
+        return shop.live().tables().measure(/* changedOnly= */ false, (table, count) -> {});
+    }
+
+    private Answer submit(QueueCommand command) {
+        Answer answer = shop.live().submit(command);
+        shop.live().commitAll();
+        return answer;
+    }
+
+    private static Join join(String member, Bytes subscription) {
+        return new Join(
+                GROUP,
+                member,
+                true,
+                "",
+                new GroupMember.Times(1, 1),
+                "consumer",
+                List.of(new GroupMember.Protocol("range", subscription)));
+    }
+}
