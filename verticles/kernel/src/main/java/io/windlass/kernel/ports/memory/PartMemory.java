@@ -80,6 +80,11 @@ public final class PartMemory {
         return Math.min(pool.reserve() / 4, limit() / 32);
     }
 
+    /** Whether all parts together are so far beyond the pool that the collector has no room to spare. */
+    boolean isPoolOverdrawn() {
+        return lasting.freeInParent() < -lastingOfNode.limit() / 32;
+    }
+
     /** Whether the part alone is a quarter beyond its limit, as after a restart with a lower one. */
     boolean isOverrun() {
         return used() - limit() > limit() / 4;

@@ -100,7 +100,11 @@ public final class SystemMemory {
     /** Whether {@code holder} may add rows on its way to freeing others, as a poll does. */
     public boolean hasReserve(Optional<Holder> holder, FreeMemory elsewhere) {
         double free = part.free(elsewhere);
+        long ofTenant =
+                holder.map(one -> tenants.getOrDefault(one.tenant(), 0L)).orElse(0L);
         return free > -part.limit() / 8.0
+                && !part.isPoolOverdrawn()
+                && ofTenant <= Math.max(TENANT_FACTOR * CHANGE_FACTOR * free, part.limit() / 4.0)
                 && holder.map(this::bytesOf).orElse(0L)
                         <= Math.max(HOLDER_FACTOR * free, (double) part.limit() / SMALL_HOLDER)
                 && holder.flatMap(one -> part.tenantRefusal(one.tenant(), Growth.CHANGE))

@@ -52,6 +52,16 @@ class SystemMemoryTest {
     }
 
     @Test
+    void pollsUnderEverNewNamesLeaveRoomForAnotherTenant() {
+        for (int n = 0; queue.hasReserve(Optional.of(TOPIC.of(7, "t" + n)), FreeMemory.UNLIMITED); n++) {
+            queue.charge(TOPIC.of(7, "t" + n), MEGABYTE);
+        }
+
+        assertTrue(queue.part().free() > 0);
+        assertTrue(queue.hasReserve(Optional.of(MAIL), FreeMemory.UNLIMITED));
+    }
+
+    @Test
     void manySmallHoldersOfATenantLeaveRoomForAnotherTenant() {
         fill(queue, n -> TOPIC.of(7, "t" + n), Growth.NEW_ITEM);
 
