@@ -100,13 +100,32 @@ class FullTest {
         Machine roomy = new Machine(disk, ROOMY).boot();
         roomy.open("bank", "external");
         roomy.open("alice", "customer");
-        Limits.State tight = new Limits.State(1L << 40, 300, roomy.memoryBytes() * 9 / 10);
+        Limits.State tight = new Limits.State(1L << 40, 300, roomy.memoryBytes() / 2);
         disk.kill();
         disk.restart();
         Machine machine = new Machine(disk, tight).boot();
         assertEquals(Reason.STORAGE_FULL, reason(machine.transfer("x-1", "bank", "alice")));
         assertTrue(machine.notes().contains("memory short true"), "" + machine.notes());
         assertFalse(isUnavailable(machine.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
+    }
+
+    @Test
+    void justBeyondTheLimitTransfersGoOnAndHoldsAreRefused() {
+        Machine roomy = new Machine(disk, ROOMY).boot();
+        roomy.open("bank", "external");
+        for (int i = 0; i < 2_000; i++) {
+            roomy.open("a-" + i, "customer");
+        }
+        Limits.State tight = new Limits.State(1L << 40, 300, roomy.memoryBytes() * 19 / 20);
+        disk.kill();
+        disk.restart();
+
+        Machine machine = new Machine(disk, tight).boot();
+
+        assertTrue(machine.transfer("x-1", "bank", "a-0").isAccepted());
+        assertEquals(
+                Reason.STORAGE_FULL,
+                reason(machine.call("POST /v1/holds", Machine.transferFields("h", "bank", "a-0"))));
     }
 
     private long afterRestart(Machine machine) {

@@ -90,6 +90,7 @@ public final class WalletFeature
                 RunFeature<Wallets>,
                 WalletBatches,
                 WalletWaits,
+                WalletHolders,
                 ScheduledFeature<Wallets>,
                 SplittableFeature<Wallets>,
                 GenesisFeature<Wallets>,

@@ -15,6 +15,7 @@ import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
@@ -169,6 +170,14 @@ public sealed interface AccountCommand extends WalletCommand {
      */
     @Message(value = 0x0115, format = 2)
     record SetMetadata(Target target, Metadata metadata) implements AccountCommand, AddsRows {
+        @Override
+        public Growth growth(Wallets decided) {
+            boolean isLonger = decided.find(target.tenant, target.accountId)
+                    .filter(account -> metadata.isLongerThan(decided.metadataOf(account.profile())))
+                    .isPresent();
+            return isLonger ? Growth.CHANGE : Growth.NONE;
+        }
+
         @Override
         public int bytes() {
             return Metadata.COMMAND_BYTES;

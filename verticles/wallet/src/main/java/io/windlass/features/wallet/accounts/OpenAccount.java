@@ -12,6 +12,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Differences;
@@ -38,6 +39,11 @@ public record OpenAccount(
         int tenant, String accountId, int currency, AccountKind kind, long overdraftLimit, Metadata metadata)
         implements WalletCommand, AddsRows {
     private static final int BODY_CAPACITY = 64;
+
+    @Override
+    public Growth growth(Wallets decided) {
+        return decided.find(tenant, accountId).isPresent() ? Growth.NONE : Growth.NEW_ITEM;
+    }
 
     @Override
     public int bytes() {

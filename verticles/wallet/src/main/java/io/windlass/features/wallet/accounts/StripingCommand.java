@@ -16,6 +16,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Event;
@@ -79,6 +80,11 @@ public sealed interface StripingCommand extends WalletCommand {
      */
     @Message(value = 0x0130, format = 2)
     record OpenStriped(OpenAccount opening, int first, int partitions) implements StripingCommand, AddsRows {
+        @Override
+        public Growth growth(Wallets decided) {
+            return opening.growth(decided);
+        }
+
         @Override
         public int bytes() {
             return opening.bytes();

@@ -12,6 +12,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -65,6 +66,11 @@ public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited) imple
 
     private Outcome<Wallets> refuse(Denial denial) {
         return Outcome.logged(new HoldTried(this, Optional.of(denial), List.of()));
+    }
+
+    @Override
+    public Growth growth(Wallets decided) {
+        return hold.growth(decided);
     }
 
     @Override

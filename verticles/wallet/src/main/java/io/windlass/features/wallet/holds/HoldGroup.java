@@ -14,6 +14,7 @@ import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
@@ -90,6 +91,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public Growth growth(Wallets decided) {
+        return legs.stream().anyMatch(leg -> leg.op() == HoldLeg.Op.HOLD) ? Growth.CHANGE : Growth.NONE;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
@@ -60,6 +61,11 @@ public record PlaceHold(Transfer order, long seconds) implements WalletCommand, 
 
     private Outcome<Wallets> refuse(Denial denial) {
         return Outcome.logged(new HoldEvent.HoldRefused(this, denial));
+    }
+
+    @Override
+    public Growth growth(Wallets decided) {
+        return Growth.CHANGE;
     }
 
     @Override

@@ -21,7 +21,7 @@ import io.windlass.kernel.table.SampledRow;
  * @param bodyHash hash of the opening command without the id
  * @param skips the skip links into its history
  */
-record AccountDetail(
+public record AccountDetail(
         long handle, long openedAtNanos, long idReference, long metadataReference, long bodyHash, Skips skips) {
     static final RowType<AccountDetail> ROWS = new Layout();
     static final int OPENED_AT = 1;
@@ -52,14 +52,13 @@ record AccountDetail(
             return "account-details";
         }
 
-        /** The row size in words. Rows are indexed by the number in the handle. */
-        /** Charges all that an account has: this row, its balances, its name and its texts. */
         @Override
         public SampledRow sampled(AccountDetail row, ByteStore texts) {
             long metadata = row.metadataReference == 0 ? 0 : texts.get(row.metadataReference).length;
             return new SampledRow(row, texts.get(row.idReference).length + metadata);
         }
 
+        /** The row size in words. Rows are indexed by the number in the handle. */
         @Override
         public int words() {
             return SKIPS + Skips.WORDS;

@@ -44,6 +44,10 @@ public record Metadata(SortedMap<String, String> texts) implements Document {
         }
     }
 
+    public boolean isLongerThan(Metadata other) {
+        return toBytes().length > other.toBytes().length;
+    }
+
     byte[] toBytes() {
         Sink sink = new Sink(CAPACITY);
         write(sink);

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Outcome;
 
@@ -13,6 +14,12 @@ import io.windlass.kernel.rule.Outcome;
  */
 public interface WalletCommand extends RecordCommand<Wallets> {
     int TRANSFER = 0x0106;
+
+    /** Ids and reversals go to files, and requests in flight are bounded. So only accounts and holds take memory. */
+    @Override
+    default Growth growth(Wallets decided) {
+        return isOpening() ? Growth.NEW_ITEM : Growth.NONE;
+    }
 
     /** A refusal that logs nothing. */
     static Outcome<Wallets> refused(WalletRejection rejection, Document members) {

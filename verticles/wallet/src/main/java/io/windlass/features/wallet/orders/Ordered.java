@@ -57,4 +57,9 @@ public record Ordered(Id id, int from, int answer, String subject) {
             throw new Invariant("the orderer decides on the outcome of its order");
         }
     }
+
+    /** The name hash of the payer's account. */
+    public Id128 payer() {
+        return new Id128(id.sourceHigh, id.sourceLow);
+    }
 }
