@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Those who read whole logs get every event once, in the order of its account, across two splits. */
 class SplitReadersIT {
     private static final int ACCOUNTS = 12;
+    private static final int IDLE = 400;
     private static final String ALL = "/v1/events?consistency=strong";
     private static final String TRANSFERS = "/v1/transfers?consistency=strong";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -107,6 +108,7 @@ class SplitReadersIT {
                 + "/\",\"events\":[\"transfer.succeeded\"]}";
         try (LocalNode node = start()) {
             http = node.client();
+            Splits.crowd(http, IDLE);
             open();
             http.put(hook, wish).expect(201);
             // More than its window, so that some wait in the log.
@@ -123,6 +125,7 @@ class SplitReadersIT {
             }
             String children = "8001#,8002#,8003#,8004#".replace("#", position.substring(1));
             http.get(hook + "/status").has("/position", children);
+            Splits.awaitArchival(http);
             status.set(204);
             http.put(hook, wish).expect(200);
             List<String> wanted =
@@ -190,20 +193,22 @@ class SplitReadersIT {
             List<String> wanted;
             try (LocalNode node = start(servers, "wallet.events.topic=facts")) {
                 http = node.client();
+                Splits.crowd(http, IDLE);
                 open();
                 for (int count : List.of(2, 4)) {
                     pay();
-                    kafka.read("facts", paid);
+                    kafka.read("facts", IDLE + paid);
                     pay();
                     Splits.split(http, "money", count);
                 }
                 pay();
+                Splits.awaitArchival(http);
                 wanted = positions(rows(ALL + "&types=account.opened,transfer.succeeded", 1_000, ""));
                 assertExported(wanted, kafka.read("facts", wanted.size()));
             }
             try (LocalNode node = start(servers, "wallet.topic=late")) {
                 http = node.client();
-                List<ConsumerRecord<String, String>> late = kafka.read("late", ACCOUNTS + 1 + 2 * paid);
+                List<ConsumerRecord<String, String>> late = kafka.read("late", IDLE + ACCOUNTS + 1 + 2 * paid);
                 assertExported(
                         late.stream()
                                 .map(one -> json(one.value()).path("position").asText())

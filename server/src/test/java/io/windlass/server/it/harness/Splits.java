@@ -30,4 +30,22 @@ public final class Splits {
         }
         return 0;
     }
+
+    /** Opens accounts with 3 KB of metadata, so that the departed ones of a split fill files. */
+    public static void crowd(Client node, int accounts) {
+        String account = "{\"currency\":\"USD\",\"metadata\":{\"a\":\"%s\",\"b\":\"%<s\",\"c\":\"%<s\"}}"
+                .formatted("n".repeat(1_000));
+        for (int i = 0; i < accounts; i++) {
+            node.put("/v1/accounts/idle-" + i, account).expect(201);
+        }
+    }
+
+    /** Returns when the partitions have at most a rest of their departed accounts in memory. */
+    public static void awaitArchival(Client node) {
+        Await.until(() -> node.get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("windlass_table_rows") && line.contains("departed-accounts"))
+                .allMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))) < 64));
+    }
 }

@@ -4,6 +4,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.PushedEvent;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -96,6 +97,10 @@ final class EventSlice<S> {
         try {
             return result.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException bug) {
+            // Only pages can wait for the archived rows that an event from before a split may need.
+            if (bug.getCause() instanceof RowNotFetchedException) {
+                return false;
+            }
             throw new IllegalStateException(bug);
         } catch (TimeoutException | InterruptedException late) {
             return false;

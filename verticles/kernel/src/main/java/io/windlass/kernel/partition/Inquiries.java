@@ -71,13 +71,23 @@ final class Inquiries {
                 Malformed.UNKNOWN_POSITION, "", "there is no event of " + feature + " at " + newest.position(sequence));
     }
 
-    /** One question in progress. */
-    private final class Inquiry<S> {
-        private final Hosted<S> hosted;
-        private final Question<S> question;
-        private final Supplier<Moment> now;
-        private final Consumer<Reply> onReply;
+    /** Runs a reader of a logged event, and repeats it until it lacks no archived row. */
+    void withRows(Runnable reader, Consumer<Reply> onFailure) {
+        new RowReader() {
+            @Override
+            void deliver(Reply failure) {
+                onFailure.accept(failure);
+            }
 
+            @Override
+            Reply afterBug() {
+                return Replies.failed();
+            }
+        }.attempt(reader, Map.of());
+    }
+
+    /** A reader of committed rows, some of which may be in files. */
+    private abstract class RowReader {
         /** Whether it waits for the disk or an external engine, and so counts as an open lookup. */
         private boolean isWaiting;
 
@@ -88,32 +98,22 @@ final class Inquiries {
         private List<PossiblyArchivedKey> declared = List.of();
 
         private boolean isAnswered;
-        private Optional<Patience> patience = Optional.empty();
 
-        Inquiry(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
-            this.hosted = hosted;
-            this.question = question;
-            this.now = now;
-            this.onReply = onReply;
-        }
+        /** Called at most once. */
+        abstract void deliver(Reply reply);
 
-        void ask() {
-            attempt(this::begin, Map.of());
-        }
+        abstract Reply afterBug();
 
-        private void begin() {
-            S state = hosted.committed();
-            question.need(state);
+        /** Ends the attempt if a declared row has to be fetched. */
+        void requireDeclared() {
             declared = naming.doubts();
             if (!declared.isEmpty()) {
                 throw new RowNotFetchedException();
             }
-            Moment newest = now.get();
-            take(hosted.feature().read(state, () -> question.ask(state, newest)), newest);
         }
 
         /** Repeats a step on the loop until it lacks no archived row. */
-        private void attempt(Runnable step, Map<PossiblyArchivedKey, Optional<long[]>> fetched) {
+        void attempt(Runnable step, Map<PossiblyArchivedKey, Optional<long[]>> fetched) {
             try {
                 declared = List.of();
                 naming.clear();
@@ -154,11 +154,68 @@ final class Inquiries {
         }
 
         private void diskFailed(Throwable cause) {
-            reply(
-                    cause instanceof RuntimeException
-                            ? Replies.internalError()
-                            : Reply.of(Unavailable.unreadable(cause)));
+            reply(cause instanceof RuntimeException ? afterBug() : Reply.of(Unavailable.unreadable(cause)));
             onError.accept(cause);
+        }
+
+        private void fail(Throwable cause) {
+            callbacks.observer().requestFailed(cause);
+            reply(afterBug());
+        }
+
+        void reply(Reply reply) {
+            goOn();
+            if (!isAnswered) {
+                isAnswered = true;
+                deliver(reply);
+            }
+        }
+
+        /** Acquires a lookup slot, or refuses the question and returns false. */
+        boolean mayWait() {
+            if (openLookups >= lookupsMax) {
+                reply(Replies.overloaded("too many reads of the log at a time: try again later"));
+                return false;
+            }
+            openLookups++;
+            isWaiting = true;
+            return true;
+        }
+
+        void goOn() {
+            if (isWaiting) {
+                isWaiting = false;
+                openLookups--;
+            }
+        }
+    }
+
+    /** One question in progress. */
+    private final class Inquiry<S> extends RowReader {
+        private final Hosted<S> hosted;
+        private final Question<S> question;
+        private final Supplier<Moment> now;
+        private final Consumer<Reply> onReply;
+
+        private Optional<Patience> patience = Optional.empty();
+
+        Inquiry(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
+            this.hosted = hosted;
+            this.question = question;
+            this.now = now;
+            this.onReply = onReply;
+        }
+
+        void ask() {
+            attempt(this::begin, Map.of());
+        }
+
+        private void begin() {
+            S state = hosted.committed();
+            question.need(state);
+            requireDeclared();
+            Moment newest = now.get();
+            take(hosted.feature().read(state, () -> question.ask(state, newest)), newest);
         }
 
         private void take(Finding<S> finding, Moment newest) {
@@ -235,41 +292,20 @@ final class Inquiries {
             }
         }
 
-        private void fail(Throwable cause) {
-            callbacks.observer().requestFailed(cause);
-            reply(Replies.internalError());
+        @Override
+        void deliver(Reply reply) {
+            patience.ifPresent(this::end);
+            onReply.accept(reply);
         }
 
-        private void reply(Reply reply) {
-            goOn();
-            if (!isAnswered) {
-                isAnswered = true;
-                patience.ifPresent(this::end);
-                onReply.accept(reply);
-            }
+        @Override
+        Reply afterBug() {
+            return Replies.internalError();
         }
 
         private void end(Patience waited) {
             waited.end();
             openWaits--;
-        }
-
-        /** Acquires a lookup slot, or refuses the question and returns false. */
-        private boolean mayWait() {
-            if (openLookups >= lookupsMax) {
-                reply(Replies.overloaded("too many reads of the log at a time: try again later"));
-                return false;
-            }
-            openLookups++;
-            isWaiting = true;
-            return true;
-        }
-
-        private void goOn() {
-            if (isWaiting) {
-                isWaiting = false;
-                openLookups--;
-            }
         }
     }
 }

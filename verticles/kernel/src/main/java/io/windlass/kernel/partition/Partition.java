@@ -98,7 +98,7 @@ public final class Partition implements Consensus.Listener {
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         upkeep.archivist().whenMoved(inbox::forgetNear);
         this.fetching = new Fetching(tables.ageing().decided(), upkeep.archivist(), inbox, tickLater, this::notRead);
-        this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
+        this.decider = new Decider(builder, inbox, lookup, inquiries, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         Runnable sealRows = () -> tables.seal(hosts.format(consensus, observer));
         this.proposals = new FrameProposals(builder, decider, inFlight, consensus, world.clock(), sealRows);
@@ -177,7 +177,7 @@ public final class Partition implements Consensus.Listener {
 
     /** The committed events, one after the other. */
     public EventFeed events() {
-        return new EventFeed(hosts, lookup, callbacks);
+        return new EventFeed(hosts, lookup, inquiries, callbacks);
     }
 
     /** Removes and returns the runs of the frames that it has decided and committed. */

@@ -15,18 +15,18 @@ public record NamedRow(Id128 name, long handle) {
 
     /** The table with this name. */
     public static RowType<NamedRow> rows(String name) {
-        return new Layout(name);
+        return new Layout(name, /* isAppendOnly= */ true);
     }
 
-    private record Layout(String name) implements RowType<NamedRow> {
+    /** The same for names that can be removed. Snapshots and digests do not tell the two apart. */
+    public static RowType<NamedRow> removableRows(String name) {
+        return new Layout(name, /* isAppendOnly= */ false);
+    }
+
+    private record Layout(String name, boolean isAppendOnly) implements RowType<NamedRow> {
         @Override
         public int keyWords() {
             return 2;
-        }
-
-        @Override
-        public boolean isAppendOnly() {
-            return true;
         }
 
         @Override

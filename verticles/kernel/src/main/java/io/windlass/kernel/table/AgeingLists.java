@@ -4,8 +4,10 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Append-only lists of short byte strings, by name, which leave memory for files. Events only write them; a read may
@@ -59,12 +61,13 @@ public final class AgeingLists {
     public Optional<Entry> find(Id128 name, long index) {
         return page(name, index, 0).map(first -> {
             Sink bytes = new Sink(PAGE_BYTES);
-            while (bytes.length() < first[LENGTH]) {
-                long[] page = bytes.length() == 0
-                        ? first
-                        : page(name, index, bytes.length()).orElseThrow();
-                Arrays.stream(page, DATA, WORDS).forEach(bytes::u64);
-            }
+            List<Integer> offsets = IntStream.iterate(0, at -> at < first[LENGTH], at -> at + PAGE_BYTES)
+                    .boxed()
+                    .toList();
+            RowNotFetchedException.readEach(
+                            offsets,
+                            at -> at == 0 ? first : page(name, index, at).orElseThrow())
+                    .forEach(page -> Arrays.stream(page, DATA, WORDS).forEach(bytes::u64));
             return new Entry(first[SEQUENCE], new Source(bytes.toBytes()));
         });
     }

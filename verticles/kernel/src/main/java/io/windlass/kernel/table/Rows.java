@@ -80,6 +80,11 @@ public interface Rows<R> {
     /** The number of rows, in memory or not. */
     long count();
 
+    /** The key of the committed row of a numbered table that has this number; 0 if there is none. */
+    default long keyOf(long number) {
+        throw new Invariant("only committed rows have numbers");
+    }
+
     /** The number for the next row of a numbered table. Numbers of removed rows are not reused. */
     default long nextNumber() {
         throw new Invariant("rows of this table have no numbers");

@@ -3,10 +3,12 @@ package io.windlass.features.webhooks;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The business events of consecutive logged events.
@@ -30,20 +32,24 @@ record LogStretch(List<Row> rows, Place end, long expired) {
         while (next <= last && found.size() < READ_MAX && next - first < SKIPPED_MAX) {
             next = log.readFacts(next, READ_MAX - found.size(), isSkipped, found::add);
         }
+        found.removeIf(facts -> facts.moment().sequence() > last);
         Place end = new Place(from.partition(), Math.min(next - 1, last), 0);
         return state -> {
             List<Row> rows = new ArrayList<>();
-            for (LoggedEvents.Facts<Webhooks> facts : found) {
-                long before = facts.moment().sequence() - 1;
-                List<BusinessEvent> events = before < last ? facts.events().apply(state) : List.of();
-                for (int i = before == from.sequence() ? from.rows() : 0; i < events.size(); i++) {
-                    rows.add(new Row(
-                            new Place(facts.moment().partition(), before, i),
-                            facts.moment().timeNanos(),
-                            events.get(i)));
-                }
-            }
+            RowNotFetchedException.readEach(found, facts -> rows(facts, from, state))
+                    .forEach(rows::addAll);
             return new LogStretch(rows, end, first - 1 - after);
         };
+    }
+
+    private static List<Row> rows(LoggedEvents.Facts<Webhooks> facts, Place from, Webhooks state) {
+        long before = facts.moment().sequence() - 1;
+        List<BusinessEvent> events = facts.events().apply(state);
+        return IntStream.range(before == from.sequence() ? from.rows() : 0, events.size())
+                .mapToObj(i -> new Row(
+                        new Place(facts.moment().partition(), before, i),
+                        facts.moment().timeNanos(),
+                        events.get(i)))
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.HoldClaim;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -283,6 +284,28 @@ public final class PartitionedWallet {
         group = SplitRuns.split(group);
         partitions *= 2;
         first = Lineage.in(Lineage.generation(first) + 1, first);
+    }
+
+    /** Opens so many accounts that the children of two splits archive them. */
+    void crowd() {
+        IntStream.range(0, 400 * partitions).forEach(i -> open("idle-" + i, "customer"));
+    }
+
+    /** Moves the departed accounts of all partitions to their lists. */
+    void archiveDeparted() {
+        for (int partition = 1; partition <= partitions; partition++) {
+            List<Command<Wallets>> due;
+            do {
+                due = ArchivalCommand.due(committed(partition)).toList();
+                due.forEach(at(partition)::submit);
+                at(partition).commitAll();
+            } while (!due.isEmpty());
+        }
+    }
+
+    /** Moves ids and lists to files. No split can follow. */
+    void age() {
+        group.partitions().forEach(LiveRun::age);
     }
 
     /** Lets time pass, with what becomes due. */

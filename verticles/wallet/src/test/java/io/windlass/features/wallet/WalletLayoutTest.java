@@ -197,6 +197,8 @@ class WalletLayoutTest {
                 new ArchivalEvent.CheckpointsBegun(new ArchivalCommand.BeginCheckpoints()),
                 "ReversalsArchived",
                 new ArchivalEvent.ReversalsArchived(true, List.of(new Reversals.Total(3, sum))),
+                "DepartedArchived",
+                new ArchivalEvent.DepartedArchived(new ArchivalCommand.ArchiveDeparted(List.of(5L, 3L), List.of(4L))),
                 "PaymentIndexed",
                 new ArchivalEvent.PaymentIndexed(
                         new ArchivalCommand.IndexPayment(List.of(name), new Id128(3, 4), UUID.value()), List.of(6L)),

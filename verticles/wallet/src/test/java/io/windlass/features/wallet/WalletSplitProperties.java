@@ -38,6 +38,7 @@ class WalletSplitProperties {
         PartitionedWallet split = new PartitionedWallet(count).funded();
         whole.open("fees", "system");
         split.open("fees", "system");
+        split.crowd();
         split.submit(1, new ArchivalCommand.BeginCheckpoints());
         List<Call> calls = new ArrayList<>();
         Map<Call, String> lasting = new LinkedHashMap<>();
@@ -62,6 +63,12 @@ class WalletSplitProperties {
             Map<Call, String> before = present(split, calls);
             if (round < 2) {
                 split.split();
+                if (round == 1 || seed % 2 == 0) {
+                    split.archiveDeparted();
+                }
+                if (round == 1) {
+                    split.age();
+                }
                 present(split, calls).forEach((read, after) -> assertEquals(before.get(read), after, read::toString));
             }
             lasting.forEach((call, first) -> assertEquals(first, ask(split, call), call::toString));
@@ -129,6 +136,7 @@ class WalletSplitProperties {
         }
         unplaced.accept(new Call("GET /v1/holds", Map.of()));
         unplaced.accept(new Call("GET /v1/balances/sum", Map.of()));
+        unplaced.accept(new Call("GET /v1/transfers", Map.of("limit", "1000")));
         list.accept(new Call("GET /v1/transfers", Map.of("reference", "r0")), "transfers");
         calls.stream()
                 .limit(10)

@@ -120,10 +120,57 @@ class WalletSplitTest {
         String before = one.call("GET /v1/events", query);
         String events = before.substring(before.indexOf('['), before.lastIndexOf(']'));
 
+        one.crowd();
         one.split();
         one.split();
 
         has(one.call("GET /v1/events", query), events, "'note':'first'", "'note':'second'");
+
+        one.archiveDeparted();
+        one.age();
+        has(one.call("GET /v1/events", query), events);
+    }
+
+    @Test
+    void theChildrenTogetherHoldWhatTheirParentHeld() {
+        PartitionedWallet one = new PartitionedWallet(1).funded();
+        for (int i = 0; i < 10_000; i++) {
+            one.open("user-" + i, "customer", "metadata", Map.of("profile", i + "n".repeat(300)));
+        }
+        long parent = lastingBytes(one.at(1).tables());
+
+        one.split();
+        one.archiveDeparted();
+
+        long children =
+                lastingBytes(one.at(1).tables()) + lastingBytes(one.at(2).tables());
+        assertTrue(children < parent * 1.2, children + " of " + parent);
+        for (int i = 0; i < 10_000; i += 97) {
+            has(one.read("user-" + i, ""), "'account_id':'user-" + i + "'", "'profile':'" + i + "n");
+        }
+        one.checkRest();
+    }
+
+    private static long lastingBytes(Tables tables) {
+        return tables.memoryBytes() - tables.ageing().memoryBytes();
+    }
+
+    @Test
+    void aSearchByIdFindsEachArchivedPayerOnce() {
+        wallet.crowd();
+        IntStream.rangeClosed(1, 2).forEach(i -> wallet.submit(i, new ArchivalCommand.BeginCheckpoints()));
+        List.of(in(1), in(2), in(3), in(4), "bank", "nobody")
+                .forEach(from -> wallet.transfer("same", from, "idle-0", "1.00"));
+        wallet.carryAll();
+        Map<String, Object> query = Map.of("transaction_id", "same");
+        String before = wallet.call("GET /v1/transfers", query);
+
+        wallet.split();
+        wallet.archiveDeparted();
+        wallet.age();
+
+        has(before, in(1), in(2), in(3), in(4), "bank", "nobody");
+        has(wallet.call("GET /v1/transfers", query), before.substring(0, before.lastIndexOf(']') + 1));
     }
 
     @Test

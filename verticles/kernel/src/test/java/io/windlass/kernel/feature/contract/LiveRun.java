@@ -49,7 +49,7 @@ public final class LiveRun<S> {
     private final Messages<S> messages;
     private final Feature<S> feature;
     private final Tables tables;
-    private final Aged aged;
+    final Aged aged;
     private final boolean ages;
     private final int partition;
     private final S decided;

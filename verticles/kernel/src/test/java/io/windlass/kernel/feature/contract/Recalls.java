@@ -9,6 +9,7 @@ import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Answers repeated commands from the log of a run. */
 record Recalls<S>(LiveRun<S> run) {
@@ -26,7 +27,7 @@ record Recalls<S>(LiveRun<S> run) {
     /** The answer to the first use of an id. */
     Answer first(long sequence) {
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
-        Answer answer = run.event(entry).answer(run.decided(), entry.moment());
+        Answer answer = read(() -> run.event(entry).answer(run.decided(), entry.moment()));
         assertEquals(entry.answer(), JsonText.of(answer), "a replayed answer differs");
         return answer;
     }
@@ -37,7 +38,7 @@ record Recalls<S>(LiveRun<S> run) {
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
         @SuppressWarnings("unchecked")
         IdempotentCommand<S> recalling = (IdempotentCommand<S>) run.rules.apply(command);
-        return recalling.mismatch(run.decided(), run.event(entry).asShown(), entry.moment());
+        return read(() -> recalling.mismatch(run.decided(), run.event(entry).asShown(), entry.moment()));
     }
 
     /** Checks that every repeated command gets its first answer. */
@@ -51,5 +52,9 @@ record Recalls<S>(LiveRun<S> run) {
             }
         }
         assertEquals(all.size(), run.log().size(), "an id has a second outcome");
+    }
+
+    private <T> T read(Supplier<T> reader) {
+        return run.aged.read(run.tables().ageing().decided(), reader);
     }
 }

@@ -69,10 +69,7 @@ final class TransferEndpoints {
                             "/v1/transfers",
                             Endpoint.Scope.READ,
                             "Finds transfers, captures and legs by account, id, reference or time")
-                    .reads(
-                            TransferList.TransfersRequest.class,
-                            HistoryResults.TRANSFERS,
-                            (asked, request) -> TransferList.read(asked)),
+                    .reads(TransferList.TransfersRequest.class, HistoryResults.TRANSFERS, TransferList::read),
             RecordEndpoint.get(
                             114,
                             "/v1/transfers/{transaction_id}",

@@ -20,6 +20,7 @@ import io.windlass.kernel.rule.EndingEvent;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
 import java.util.Optional;
 
@@ -141,9 +142,7 @@ public record EventData(Optional<Integer> tenant, Document data) {
 
     /** Appends the posted balances of the affected accounts to {@code document}. */
     private static Optional<EventData> of(Event<Wallets> event, int tenant, Wallets state, Document document) {
-        List<Document> balances = AccountStep.all(event).stream()
-                .map(step -> balance(step, state))
-                .toList();
+        List<Document> balances = RowNotFetchedException.readEach(AccountStep.all(event), step -> balance(step, state));
         Document data = out -> {
             document.write(out);
             out.list("balances", balances);

@@ -20,6 +20,7 @@ import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -115,13 +116,16 @@ record Movement(Transfer transfer, int leg, Direction sides) {
     /** The two shares of a leg within one partition follow each other. */
     private static List<Movement> of(List<Share> shares, Wallets state) {
         List<Movement> all = new ArrayList<>();
-        for (Share share : shares) {
+        List<AccountProfile> accounts = RowNotFetchedException.readEach(
+                shares, share -> state.profile(state.heritage().handleOf(share.account())));
+        for (int i = 0; i < shares.size(); i++) {
+            Share share = shares.get(i);
             int last = all.size() - 1;
             if (last >= 0 && all.get(last).leg == share.leg()) {
                 all.set(last, new Movement(all.get(last).transfer, share.leg(), Direction.BOTH));
                 continue;
             }
-            AccountProfile account = state.profile(state.handleOf(share.account()));
+            AccountProfile account = accounts.get(i);
             AccountId own = new AccountId(state.idOf(account), share.account());
             AccountId other = AccountId.of(account.tenant(), share.counterparty());
             Transfer moved = new Transfer(

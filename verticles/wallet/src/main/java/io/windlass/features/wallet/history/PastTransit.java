@@ -93,8 +93,10 @@ final class PastTransit {
         }
         nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
-        return state -> bookings.forEach(
-                logged -> Movement.posted(logged.event(), state).forEach(moved -> undo(moved, state)));
+        return state ->
+                RowNotFetchedException.readEach(bookings, logged -> Movement.posted(logged.event(), state)).stream()
+                        .flatMap(List::stream)
+                        .forEach(moved -> undo(moved, state));
     }
 
     /** Goes back to the first checkpoint from {@code sequence} on, or to the end of the partition that has logged it.

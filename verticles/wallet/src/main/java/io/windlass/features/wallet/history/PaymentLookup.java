@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.AgeingLists;
@@ -22,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -29,8 +31,16 @@ import java.util.stream.Stream;
  * Finds the payments of one partition by reference, or else by id, and reads only their events. An id counts for its
  * payer, so it is tried with each account; a second index of all ids would slow down every transfer. Earlier
  * formats have no {@link PaymentIndex}, so their part of the log is scanned for the id.
+ *
+ * @param readsAncestors whether not only an heir searches its ancestors' events, since it forgets departed payers
  */
-record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search search, EventCursor place, int limit)
+record PaymentLookup(
+        int tenant,
+        Optional<String> reference,
+        EventPage.Search search,
+        EventCursor place,
+        int limit,
+        @Since(5) boolean readsAncestors)
         implements Lookup<Wallets, PaymentLookup.Part> {
     /** The accounts that are tried before other work gets its turn. */
     private static final int ACCOUNTS_MAX = 4_096;
@@ -51,11 +61,12 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
         }
         Walk walk = new Walk(
                 now,
-                state.heritage().ancestry(now).publishedAfter(),
+                readsAncestors ? 0 : state.heritage().ancestry(now).publishedAfter(),
                 reference.isPresent() ? 0 : state.checkpoints().since(),
                 own);
         walk.addListed(state);
-        return walk.tryAccounts(state, reference.isPresent() ? 0 : state.accountCount());
+        return walk.tryAccounts(
+                state, reference.isPresent() ? 0 : state.heritage().nameCount());
     }
 
     /** One search. Each step may be repeated. */
@@ -94,15 +105,18 @@ record PaymentLookup(int tenant, Optional<String> reference, EventPage.Search se
                     });
         }
 
-        Finding<Wallets> tryAccounts(Wallets state, long last) {
-            long rest = Math.max(0, last - ACCOUNTS_MAX);
+        Finding<Wallets> tryAccounts(Wallets state, int untried) {
+            int count = Math.min(untried, state.heritage().nameCount());
+            int rest = Math.max(0, count - ACCOUNTS_MAX);
             RowNotFetchedException.readEach(
-                    LongStream.rangeClosed(rest + 1, last).boxed().toList(), number -> tryAccount(state, number));
+                    IntStream.range(rest, count)
+                            .mapToObj(state.heritage()::handleOfName)
+                            .toList(),
+                    handle -> tryAccount(state, handle));
             return new Finding.Traced<>(log -> rest == 0 ? read(log, scan(log)) : rows -> tryAccounts(rows, rest));
         }
 
-        private boolean tryAccount(Wallets state, long number) {
-            long handle = state.handleAt(number);
+        private boolean tryAccount(Wallets state, long handle) {
             if (state.tenantOf(handle) != tenant) {
                 return false;
             }

@@ -17,8 +17,10 @@ import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -146,10 +148,13 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
 
     /** Adds the lines that fit; returns where the next page begins. */
     private Optional<StatementCursor> fill(List<Document> shown, Page page, Currency currency, Wallets state) {
+        Iterator<List<StatementRow.Line>> linesOfRows = RowNotFetchedException.readEach(
+                        page.rows, row -> row.lines(accountId, currency, state))
+                .iterator();
         for (StatementRow row : page.rows) {
             List<Document> lines = new ArrayList<>();
             long balance = row.before();
-            for (StatementRow.Line line : row.lines(accountId, currency, state)) {
+            for (StatementRow.Line line : linesOfRows.next()) {
                 balance += line.change();
                 lines.add(place.descending() ? 0 : lines.size(), line.document(currency.format(balance)));
             }

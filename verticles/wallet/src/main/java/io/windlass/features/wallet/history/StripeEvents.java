@@ -11,6 +11,7 @@ import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,12 +122,12 @@ record StripeEvents(
         List<Row> rows = new ArrayList<>();
         boolean isHome = !state.stripes().isAway(account.name(), now);
         int farthest = place.descending() ? events.size() - 1 : 0;
+        List<List<StatementRow.Line>> linesOfEvents = RowNotFetchedException.readEach(
+                events,
+                event -> isHome || event.version() > 1 ? event.lines(account.text(), currency, state) : List.of());
         for (int i = 0; i < events.size(); i++) {
             StatementRow event = events.get(i);
-            List<StatementRow.Line> lines = new ArrayList<>();
-            if (isHome || event.version() > 1) {
-                lines.addAll(event.lines(account.text(), currency, state));
-            }
+            List<StatementRow.Line> lines = new ArrayList<>(linesOfEvents.get(i));
             if (place.descending()) {
                 Collections.reverse(lines);
             }

@@ -28,6 +28,7 @@ import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -69,11 +70,20 @@ public record Transaction(
     public record Part(Transfer transfer, int leg, Currency money, Reversal reversal) {
         static Part of(Transfer transfer, int leg, Wallets state) {
             Currency money = state.findCurrency(transfer.currency())
-                    .or(() -> Optional.of(state.handleOf(transfer.from().name()))
+                    .or(() -> Optional.of(payer(transfer, state))
                             .filter(payer -> payer != 0)
                             .map(payer -> state.currency(state.currencyOf(payer))))
                     .orElse(NO_CURRENCY);
             return new Part(transfer, leg, money, WalletDocuments.NOTHING);
+        }
+
+        /** A new event cannot wait for a file, and its payer's id leads here. */
+        private static long payer(Transfer transfer, Wallets state) {
+            return state.heritage()
+                            .forks()
+                            .keeps(Route.of(transfer.tenant(), transfer.from().text()))
+                    ? state.handleOf(transfer.from().name())
+                    : state.heritage().handleOf(transfer.from().name());
         }
 
         /**

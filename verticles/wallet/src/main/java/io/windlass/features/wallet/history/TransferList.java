@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.LoggedEvents;
@@ -18,6 +19,7 @@ import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,11 +54,11 @@ public final class TransferList {
 
     private TransferList() {}
 
-    public static Read<Plan<Wallets>> read(TransfersRequest asked) {
-        return asked.period.checked().then(period -> Read.good(plan(asked)));
+    public static Read<Plan<Wallets>> read(TransfersRequest asked, Request request) {
+        return asked.period.checked().then(period -> Read.good(plan(asked, request)));
     }
 
-    private static Plan<Wallets> plan(TransfersRequest asked) {
+    private static Plan<Wallets> plan(TransfersRequest asked, Request request) {
         Optional<String> account = asked.accountId;
         Optional<Id128> id = asked.transactionId.map(text -> CommandId.of(text).value());
         Optional<String> reference = asked.reference;
@@ -70,19 +72,24 @@ public final class TransferList {
         if (!isKeyed) {
             return new EventPage(tenant, first, limit, form);
         }
+        boolean readsAncestors = reference.isEmpty() && request.writes(5);
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
-                        partitions, new PaymentLookup(tenant, reference, form.search, place, limit))
+                        partitions, new PaymentLookup(tenant, reference, form.search, place, limit, readsAncestors))
                 .then(parts -> rows(parts, form, place, tenant));
         return new EventPage(tenant, first, limit, form, reader);
     }
 
     private static Plan.Step<Wallets, List<EventScan.Part>> rows(
             List<PaymentLookup.Part> parts, Transfers form, EventCursor place, int tenant) {
+        // Several descendants of a partition may find the same payment.
+        Set<Moment> places = new HashSet<>();
         return Plan.each(
                 parts,
                 part -> withLegs(part, parts.get(0).partition()).map(hits -> {
                     List<EventScan.Placed> rows = new ArrayList<>();
-                    hits.forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
+                    hits.stream()
+                            .filter(hit -> places.add(hit.place()))
+                            .forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
                     return new EventScan.Part(part.partition(), rows, part.next(), part.end(), part.ends());
                 }));
     }

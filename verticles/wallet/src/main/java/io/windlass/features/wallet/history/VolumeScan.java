@@ -9,6 +9,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,11 +71,13 @@ record VolumeScan(int tenant, long fromNanos, EventCut after) implements Lookup<
         long last = next - 1;
         return state -> {
             Map<Slot, Tally> all = new HashMap<>(plain);
-            for (LoggedEvents.Logged<Wallets> logged : others) {
-                for (Movement movement : Movement.completed(logged.event(), state)) {
+            List<List<Movement>> movements =
+                    RowNotFetchedException.readEach(others, logged -> Movement.completed(logged.event(), state));
+            for (int i = 0; i < others.size(); i++) {
+                for (Movement movement : movements.get(i)) {
                     Transfer moved = movement.transfer();
                     if (moved.tenant() == tenant) {
-                        add(all, logged.moment(), moved.currency(), moved.amount());
+                        add(all, others.get(i).moment(), moved.currency(), moved.amount());
                     }
                 }
             }

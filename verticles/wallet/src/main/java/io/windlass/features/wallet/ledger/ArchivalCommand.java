@@ -18,7 +18,9 @@ public sealed interface ArchivalCommand extends WalletCommand {
     static Stream<Command<Wallets>> due(Wallets committed) {
         return Stream.concat(
                 committed.checkpoints().isDue() ? Stream.of(new BeginCheckpoints()) : Stream.empty(),
-                committed.reversals().due());
+                Stream.concat(
+                        committed.reversals().due(),
+                        committed.heritage().departed().due()));
     }
 
     /** Starts the {@link Checkpoints} of a partition. */
@@ -55,6 +57,19 @@ public sealed interface ArchivalCommand extends WalletCommand {
         public Event<Wallets> event(Wallets state) {
             return new ArchivalEvent.PaymentIndexed(
                     this, names.stream().map(state.lists()::size).toList());
+        }
+    }
+
+    /** Moves departed accounts out of memory, and the texts of their {@code neighbours} together. */
+    @Message(value = 0x0165, format = 5)
+    record ArchiveDeparted(List<Long> handles, List<Long> neighbours) implements ArchivalCommand, FreesSpace {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            DepartedAccounts departed = state.heritage().departed();
+            return handles.stream().allMatch(departed::isInMemory)
+                            && neighbours.stream().noneMatch(departed::has)
+                    ? Outcome.logged(new ArchivalEvent.DepartedArchived(this))
+                    : Outcome.answered(Answer.done());
         }
     }
 }

@@ -8,7 +8,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
-/** The events of {@link ArchivalCommand}. They carry all that they store, so no replica reads a file to apply them. */
+/** The events of {@link ArchivalCommand}. No replica reads a file to apply them. */
 public sealed interface ArchivalEvent extends DescribedEvent<Wallets> {
     /** Later events leave {@link Checkpoints}. */
     @Message(value = 0x01C5, format = ArchivalCommand.FORMAT)
@@ -44,6 +44,17 @@ public sealed interface ArchivalEvent extends DescribedEvent<Wallets> {
             for (int i = 0; i < indexes.size(); i++) {
                 state.lists().add(cause.names().get(i), indexes.get(i), entry, moment.sequence());
             }
+        }
+    }
+
+    /** Departed accounts have left memory. */
+    @Message(value = 0x01E5, format = 5)
+    record DepartedArchived(ArchivalCommand.ArchiveDeparted cause) implements ArchivalEvent, RecordEvent<Wallets> {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            DepartedAccounts departed = state.heritage().departed();
+            cause.handles().forEach(handle -> departed.archive(handle, moment.sequence()));
+            departed.compact(cause.neighbours());
         }
     }
 }

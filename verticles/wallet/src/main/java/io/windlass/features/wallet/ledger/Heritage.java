@@ -1,9 +1,11 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.RowType;
@@ -23,16 +25,37 @@ public final class Heritage {
     private final DepartedAccounts departed;
     private final Rows<AccountRow> accounts;
     private final Rows<AccountDetail> details;
+    private final Rows<NamedRow> names;
 
     Heritage(TableSource source, DepartedAccounts departed) {
         this.departed = departed;
         this.forks = new Forks(source);
         this.accounts = source.rows(AccountRow.ROWS);
         this.details = source.rows(AccountDetail.ROWS);
+        this.names = source.rows(Wallets.NAMES);
     }
 
     public Forks forks() {
         return forks;
+    }
+
+    DepartedAccounts departed() {
+        return departed;
+    }
+
+    /** The handle of an account that a logged event names, even if it has left; 0 for none. It may need a file. */
+    public long handleOf(Id128 name) {
+        return departed.handle(name);
+    }
+
+    /** The number of names in memory: those of present accounts, and of departed ones that are not archived. */
+    public int nameCount() {
+        return (int) names.count();
+    }
+
+    /** The handle of a committed name, from 0. A name only ever moves to a lower place. */
+    public long handleOfName(int place) {
+        return names.wordAt(place, NamedRow.HANDLE);
     }
 
     public Ancestry ancestry(Moment now) {

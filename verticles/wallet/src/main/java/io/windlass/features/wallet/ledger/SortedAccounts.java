@@ -22,6 +22,11 @@ public final class SortedAccounts {
     private int[] numbers = {};
     private int count;
 
+    /** The highest number that was looked at, and the generation of its partition. */
+    private int seen;
+
+    private int generation;
+
     private record Entry(int tenant, String id, int number) {}
 
     public SortedAccounts(Wallets state) {
@@ -32,13 +37,20 @@ public final class SortedAccounts {
     public boolean extend() {
         int wanted = (int) state.accountCount();
         // Rows that are loaded again may be those of an earlier moment.
-        count = count > wanted ? 0 : count;
-        List<Entry> added = IntStream.rangeClosed(count + 1, Math.min(wanted, count + STEP))
+        if (seen > wanted || generation != state.heritage().forks().generation()) {
+            generation = state.heritage().forks().generation();
+            seen = 0;
+            count = 0;
+        }
+        int first = seen + 1;
+        seen = Math.min(wanted, seen + STEP);
+        List<Entry> added = IntStream.rangeClosed(first, seen)
+                .filter(number -> state.handleAt(number) != Wallets.NOBODY)
                 .mapToObj(this::entry)
                 .sorted(ORDER)
                 .toList();
-        if (numbers.length < wanted) {
-            numbers = Arrays.copyOf(numbers, wanted + STEP);
+        if (numbers.length < count + added.size()) {
+            numbers = Arrays.copyOf(numbers, count + count / 8 + STEP);
         }
         int end = count;
         for (int i = added.size() - 1; i >= 0; i--) {
@@ -48,7 +60,7 @@ public final class SortedAccounts {
             end = place;
         }
         count += added.size();
-        return count == wanted;
+        return seen == wanted;
     }
 
     /** Returns up to {@code limit} accounts with a prefix, beginning at the id {@code first}. */
