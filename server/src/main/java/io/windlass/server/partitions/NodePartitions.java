@@ -21,7 +21,6 @@ import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -351,10 +350,10 @@ public final class NodePartitions {
         return replicas().mapToLong(replica -> replica.watch().tableBytes()).sum();
     }
 
-    LongSummaryStatistics tableBytes(PartitionGroup group) {
+    long lastingBytes(PartitionGroup group) {
         return replicas(group.name())
-                .mapToLong(replica -> replica.watch().tableBytes())
-                .summaryStatistics();
+                .mapToLong(replica -> replica.watch().lastingBytes())
+                .sum();
     }
 
     /** Whether a partition refuses writes because its tables have no memory left. Any thread. */

@@ -137,8 +137,9 @@ final class SplitSteps {
             case CHECKING ->
                 Future.succeededFuture(room.obstacle(
                                 group,
-                                partitions.tableBytes(group),
-                                replicas(group).count())
+                                partitions.lastingBytes(group),
+                                replicas(group).count(),
+                                maker.service().format().inUse())
                         .map(why -> named(Unavailable.Reason.STORAGE_FULL, why))
                         .or(() -> partitions
                                 .trouble()

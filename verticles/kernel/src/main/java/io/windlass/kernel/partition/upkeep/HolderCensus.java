@@ -52,8 +52,9 @@ final class HolderCensus {
         }
     }
 
-    /** Takes a step if a round is due; the rows that stay in memory take {@code bytes}. */
-    void step(long bytes) {
+    /** Takes a step if a round is due; the lasting rows take {@code bytes}, with the {@link SiblingRows}. */
+    void step(long bytes, long siblingBytes) {
+        double ownShare = 1 - (double) siblingBytes / Math.max(1, bytes);
         if (due.isEmpty() && (Math.abs(bytes - roundBytes) >= stepBytes || clock.monotonicNanos() - restsUntil >= 0)) {
             roundBytes = bytes;
             restsUntil = clock.monotonicNanos() + REST_NANOS;
@@ -62,7 +63,7 @@ final class HolderCensus {
         int rows = 0;
         while (rows < TableSample.ROWS && !due.isEmpty()) {
             try {
-                rows += due.remove().count();
+                rows += due.remove().count(ownShare);
             } catch (RuntimeException bug) {
                 observer.requestFailed(bug);
             }
@@ -94,13 +95,14 @@ final class HolderCensus {
         }
 
         /** Returns the number of rows that it has read. */
-        int count() {
+        int count(double ownShare) {
             if (version == tables.version(type)) {
                 return 0;
             }
-            version = tables.version(type);
+            version = ownShare < 1 ? -1 : tables.version(type);
             Map<Optional<Holder>, Long> found = new LinkedHashMap<>();
-            int rows = tables.sample(type, (row, bytes) -> found.merge(holder(row), bytes, Long::sum));
+            int rows =
+                    tables.sample(type, (row, bytes) -> found.merge(holder(row), (long) (bytes * ownShare), Long::sum));
             charge(found);
             return rows;
         }

@@ -46,6 +46,9 @@ public final class SpaceGuard {
     private final Map<String, SystemMemory> systems = new HashMap<>();
     private final HolderCensus census;
     private final PartitionObserver observer;
+    private final Clock clock;
+    private SiblingRows sibling = new SiblingRows(0, 0);
+    private long siblingBytes;
     private Headroom headroom = Headroom.AMPLE;
     private long lastingBytes;
     private long evictableBytes;
@@ -62,6 +65,7 @@ public final class SpaceGuard {
                 .orElseGet(() -> PartMemory.alone("tables", limits.state().tableBytes()));
         this.census = new HolderCensus(hosts, memory, clock, observer);
         this.observer = observer;
+        this.clock = clock;
         for (Hosted<?> hosted : hosts.all()) {
             systems.put(
                     hosted.feature().name(), memory.of(hosted.feature().access().system()));
@@ -88,9 +92,16 @@ public final class SpaceGuard {
         follow();
     }
 
+    /** The tables have all rows of the parent in a split. */
+    void inherited() {
+        sibling = new SiblingRows(tables.memoryBytes() - tables.ageing().memoryBytes(), clock.monotonicNanos());
+    }
+
     private void count(long lasting, long evictable) {
-        memory.hold(lasting - lastingBytes);
-        memory.pool().acquire(evictable - evictableBytes);
+        long foreign = sibling.among(lasting, clock.monotonicNanos());
+        memory.hold((lasting - foreign) - (lastingBytes - siblingBytes));
+        memory.pool().acquire((evictable + foreign) - (evictableBytes + siblingBytes));
+        siblingBytes = foreign;
         lastingBytes = lasting;
         evictableBytes = evictable;
     }
@@ -98,13 +109,14 @@ public final class SpaceGuard {
     /** Follows the pool, which other partitions fill and free too. */
     void sweep() {
         if (isMeasured && !isClosed) {
+            count(lastingBytes, evictableBytes);
             follow();
             isUnderPressure = census.hasTenant(this::isUnderPressure);
         }
     }
 
     private void follow() {
-        census.step(lastingBytes);
+        census.step(lastingBytes, siblingBytes);
         note(headroom.hasLogRoom(), headroom.disk(), memory.isShort(elsewhere()));
     }
 

@@ -109,7 +109,9 @@ public final class Upkeep {
 
     /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
     public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
-        room.overrun().ifPresentOrElse(onError, () -> schedule.restore(incoming, parent, tables, then, onError));
+        Consumer<Optional<Loaded>> note = parent.isPresent() ? loaded -> room.inherited() : loaded -> {};
+        Consumer<Optional<Loaded>> next = note.andThen(then);
+        room.overrun().ifPresentOrElse(onError, () -> schedule.restore(incoming, parent, tables, next, onError));
         parent = Optional.empty();
     }
 
