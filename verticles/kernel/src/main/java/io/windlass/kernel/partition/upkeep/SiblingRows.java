@@ -1,6 +1,5 @@
 package io.windlass.kernel.partition.upkeep;
 
-
 /**
  * Estimates the rows of its sibling that the child of a split still has to free. They count like a cache, so that
  * nobody is refused because both children have them. Used on the partition's loop.

@@ -30,7 +30,7 @@ public final class WalletFields {
     private static final FieldType<String> KNOWN_CODE_TYPE =
             FieldTypes.token("A-Z", "A-Z0-9", 3, 12, Amounts.UNKNOWN_CURRENCY);
     private static final int REASON_MAX = 200;
-    private static final long HOLD_SECONDS_MAX = 90 * 86_400;
+    private static final long HOLD_SECONDS_MAX = 3_650 * 86_400L;
 
     public static final Field<String> ACCOUNT_ID = Field.path("account_id", ID_TYPE, "alice");
     public static final Field<String> CURRENCY = Field.body("currency", KNOWN_CODE_TYPE, "USD");

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.holds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.WalletFixture;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -26,6 +27,18 @@ class HoldTest {
     void open() {
         wallet.withCustomers("10.00", "alice");
         wallet.openCustomer("shop");
+    }
+
+    @Test
+    void aDepositIsHeldForYears() {
+        PartitionedWallet one = new PartitionedWallet(1).funded();
+        String payer = PartitionedWallet.in(1);
+        one.hold("h", payer, "", "3.00", "expires_in", Duration.ofDays(3_650).toSeconds());
+
+        one.pass(Duration.ofDays(3_649));
+        one.stands(payer, "10.00", "3.00", "0.00");
+        one.pass(Duration.ofDays(1));
+        one.stands(payer, "10.00", "0.00", "0.00");
     }
 
     @Test
