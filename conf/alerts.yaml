@@ -216,7 +216,7 @@ groups:
           description: "The log of events is kept for ever: give the data directory a larger disk."
 
       - alert: WindlassTableMemoryNearlyFull
-        expr: windlass_memory_utilization > 0.6
+        expr: windlass_memory_utilization > 0.5
         for: 10m
         labels: {severity: ticket}
         annotations:
