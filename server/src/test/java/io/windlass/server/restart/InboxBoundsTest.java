@@ -11,6 +11,7 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A command that finds the inbox full is refused and has no effect. */
@@ -33,6 +34,18 @@ class InboxBoundsTest {
         int most = (int) (limits.inboxBytes() / 8_192);
         assertTrue(most < limits.inboxCommands());
         expectExactly(most, Map.of("note", "x"));
+    }
+
+    @Test
+    void aBatchIsAdmittedOrRefusedWhole() {
+        int count = machine.limits().inboxCommands() + EXCESS;
+        for (String batch : List.of("a", "b")) {
+            machine.partition().submitWhole(() -> IntStream.range(0, count).forEach(i -> open(batch + i, Map.of())));
+        }
+        machine.time().until(() -> replies.size() == 2 * count);
+
+        assertTrue(replies.subList(0, count).stream().allMatch(InboxBoundsTest::isOverload));
+        assertTrue(replies.subList(count, 2 * count).stream().allMatch(Reply::isAccepted));
     }
 
     /** The loop does not run between the calls, so all commands stay in the inbox. */

@@ -37,6 +37,8 @@ final class Inbox {
     private long reportedBytes;
     private int near;
     private boolean elsewhere;
+    private boolean isInBatch;
+    private boolean isBatchRefused;
 
     /** Never read; keeps the JIT compiler from eliminating the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
@@ -152,13 +154,28 @@ final class Inbox {
             entry.refuse(new Unavailable(Reason.NO_LEADER, ELSEWHERE));
             return;
         }
-        if (commands >= capacity || bytes >= bytesMax) {
+        if (isInBatch ? isBatchRefused : isFull()) {
             entry.refuse(
                     new Unavailable(Reason.OVERLOADED, "too many requests waiting: send the same request again later"));
             return;
         }
         waiting.add(entry);
         count(entry);
+    }
+
+    /** Queues all items that {@code batch} adds, or none. So the bounds may be passed by one batch. */
+    void addWhole(Runnable batch) {
+        isInBatch = true;
+        isBatchRefused = isFull();
+        try {
+            batch.run();
+        } finally {
+            isInBatch = false;
+        }
+    }
+
+    private boolean isFull() {
+        return commands >= capacity || bytes >= bytesMax;
     }
 
     private void count(InboxItem entry) {

@@ -125,6 +125,11 @@ public final class Partition implements Consensus.Listener {
         intake.submit(feature, packed, places, onDone, phaseForCommands());
     }
 
+    /** Runs {@code batch}, which submits commands. A full inbox refuses all of them or none. */
+    public void submitWhole(Runnable batch) {
+        inbox.addWhole(batch);
+    }
+
     /** Decides queued commands while more frames may be in flight. */
     public void tick() {
         guarded(() -> {

@@ -63,6 +63,10 @@ final class ListedCommands<S> implements OpenCommands {
 
     @Override
     public void submit(Partition partition, Runnable onDone) {
+        partition.submitWhole(() -> submitEach(partition, onDone));
+    }
+
+    private void submitEach(Partition partition, Runnable onDone) {
         waiting = open.length;
         for (int index : open) {
             partition.submit(feature, commands.get(index), reply -> {
