@@ -9,6 +9,8 @@ import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.events.Position;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -17,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /** The writes of one pipeline as a packed run, with their replies. All are of one tenant. */
 final class PackedWrites<S> implements PackedItems<S> {
@@ -71,8 +72,18 @@ final class PackedWrites<S> implements PackedItems<S> {
     }
 
     @Override
-    public OptionalInt chargedTenant() {
-        return command(0).chargedTenant();
+    public boolean areIndependent() {
+        return true;
+    }
+
+    @Override
+    public Growth growth(S state, int index) {
+        return command(index).growth(state);
+    }
+
+    @Override
+    public Optional<Holder> holder(S state, int index) {
+        return command(index).holder(state);
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 
 /**
- * A command that may be decided in a packed run with others of its tenant. A run is admitted as a whole and forwarded
+ * A command that may be decided in a packed run with others of its tenant. A run is forwarded
  * to leaders of any release, so the command is of format 1, and neither {@linkplain Command#isOpening opening} nor
  * {@linkplain Command#isFreeing() freeing}.
  *

@@ -60,9 +60,30 @@ record Intake(
     }
 
     <S> void submit(Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone, Phase phase) {
-        PackedRun<S> run =
-                new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, clock.monotonicNanos());
-        admit(feature, run, room.refusal(run.hosted(), packed, places, hasRows(phase)), phase);
+        Hosted<S> hosted = hosts.of(feature);
+        Optional<String> full = room.refusal(hosted, packed, places, hasRows(phase));
+        int[] admitted = places;
+        if (full.isPresent() && packed.areIndependent()) {
+            admitted = IntStream.of(places)
+                    .filter(place -> admitOrAnswer(hosted, packed, place, phase))
+                    .toArray();
+            full = Optional.empty();
+        }
+        if (admitted.length == 0) {
+            callbacks.<Runnable>safe(Runnable::run).accept(onDone);
+        } else {
+            admit(
+                    feature,
+                    new PackedRun<>(hosted, packed, admitted, callbacks, onDone, clock.monotonicNanos()),
+                    full,
+                    phase);
+        }
+    }
+
+    private <S> boolean admitOrAnswer(Hosted<S> hosted, PackedCommands<S> packed, int place, Phase phase) {
+        Optional<String> full = room.refusal(hosted, packed, new int[] {place}, hasRows(phase));
+        full.ifPresent(why -> packed.answered(place, new Unavailable(Reason.STORAGE_FULL, why), false));
+        return full.isEmpty();
     }
 
     private void admit(Feature<?> feature, InboxItem entry, Optional<String> full, Phase phase) {
