@@ -58,6 +58,13 @@ public final class Hashes {
         return mixed ^ (mixed >>> 31);
     }
 
+    /** The inverse of {@link #mix}. */
+    public static long unmix(long mixed) {
+        long value = (mixed ^ (mixed >>> 31) ^ (mixed >>> 62)) * 0x319642b2d24d8ec3L;
+        value = (value ^ (value >>> 27) ^ (value >>> 54)) * 0x96de1b173f119089L;
+        return value ^ (value >>> 30) ^ (value >>> 60);
+    }
+
     /** A copy of a fresh digest costs a fraction of looking its algorithm up. */
     static MessageDigest sha256() {
         try {

@@ -17,6 +17,6 @@ public interface FinalFile {
     /** Its approximate compressed size, in bytes. */
     long bytes();
 
-    /** The next lines, including line terminators; empty at the end. */
+    /** The next lines with their terminators; empty at the end. The call is repeated if it lacks an archived row. */
     String next();
 }

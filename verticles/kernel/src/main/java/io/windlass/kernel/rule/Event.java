@@ -33,7 +33,7 @@ public interface Event<S> {
         return answer;
     }
 
-    /** The notices for external systems, from the event and rows that never change; often none. */
+    /** The notices for external systems, from the event and rows that never change, even archived ones; often none. */
     default List<Notice> notices(S committed, Moment moment) {
         return List.of();
     }

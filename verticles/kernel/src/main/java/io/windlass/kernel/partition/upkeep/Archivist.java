@@ -9,7 +9,9 @@ import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.table.Ageing;
+import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -151,6 +153,41 @@ public final class Archivist {
             }
         };
         world.readerLoop().execute(() -> fetchThere(doubts, unlessLate, onError));
+    }
+
+    /** Runs a reader of committed rows, and repeats it until it lacks no archived row. */
+    public void read(Runnable reader, Consumer<Throwable> onError) {
+        read(reader, new HashMap<>(), onError);
+    }
+
+    private void read(
+            Runnable reader, Map<PossiblyArchivedKey, Optional<long[]>> fetched, Consumer<Throwable> onError) {
+        Naming naming = ageing.committed();
+        naming.clear();
+        fetched.forEach(naming::answer);
+        try {
+            reader.run();
+        } catch (RowNotFetchedException missing) {
+            int searched = files();
+            Receiver again = (rows, unreadable) -> {
+                if (!unreadable.isEmpty()) {
+                    onError.accept(unreadable.values().iterator().next());
+                } else if (!isClosed) {
+                    if (files() != searched) {
+                        fetched.values().removeIf(Optional::isEmpty);
+                    }
+                    fetched.putAll(rows);
+                    read(reader, fetched, onError);
+                }
+            };
+            fetch(naming.doubts(), again, cause -> {
+                if (!(cause instanceof IOException)) {
+                    onError.accept(cause);
+                }
+            });
+        } catch (RuntimeException | Error bug) {
+            onError.accept(bug);
+        }
     }
 
     /** Closes the archive. */

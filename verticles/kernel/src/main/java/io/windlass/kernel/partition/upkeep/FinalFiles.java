@@ -32,6 +32,7 @@ final class FinalFiles {
     private final PartitionPorts world;
     private final String directory;
     private final FeatureStates hosts;
+    private final Archivist archivist;
     private final PartitionObserver observer;
 
     /** The newest event that has its file; unknown until the names have been read. */
@@ -45,7 +46,13 @@ final class FinalFiles {
         Runnable run() throws IOException;
     }
 
-    FinalFiles(PartitionPorts world, String logDirectory, FeatureStates hosts, PartitionObserver observer) {
+    FinalFiles(
+            PartitionPorts world,
+            String logDirectory,
+            FeatureStates hosts,
+            Archivist archivist,
+            PartitionObserver observer) {
+        this.archivist = archivist;
         this.world = world;
         this.directory = logDirectory + "/final";
         this.hosts = hosts;
@@ -78,7 +85,7 @@ final class FinalFiles {
             work.run();
         } catch (RuntimeException | Error e) {
             busy = true;
-            failed(new IllegalStateException("a bug in the feature: " + e, e));
+            failed(bug(e));
         }
     }
 
@@ -99,7 +106,17 @@ final class FinalFiles {
     }
 
     private void write(FinalFile file, FinalDraft draft) {
-        String lines = file.next();
+        busy = true;
+        archivist.read(
+                () -> append(file, draft, file.next()),
+                cause -> failed(cause instanceof IOException damage ? damage : bug(cause)));
+    }
+
+    private static Exception bug(Throwable cause) {
+        return new IllegalStateException("a bug in the feature: " + cause, cause);
+    }
+
+    private void append(FinalFile file, FinalDraft draft, String lines) {
         onDisk(() -> {
             if (!lines.isEmpty()) {
                 draft.append(lines);
@@ -115,7 +132,7 @@ final class FinalFiles {
     }
 
     private void goOn(FinalFile file, FinalDraft draft) {
-        world.partitionLoop().schedule(() -> attempt(() -> write(file, draft)), REST_NANOS);
+        world.partitionLoop().schedule(() -> write(file, draft), REST_NANOS);
     }
 
     private void wrote(long sequence) {

@@ -76,7 +76,7 @@ public final class Upkeep {
         this.daily = limits.care().archives()
                 ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), observer))
                 : Optional.empty();
-        this.finalFiles = new FinalFiles(world, directory, hosts, observer);
+        this.finalFiles = new FinalFiles(world, directory, hosts, archivist, observer);
     }
 
     public SpaceGuard room() {
