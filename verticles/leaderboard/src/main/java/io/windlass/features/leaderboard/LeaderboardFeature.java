@@ -5,11 +5,12 @@ import io.windlass.features.leaderboard.api.LeaderboardEndpoints;
 import io.windlass.features.leaderboard.api.LeaderboardGlossary;
 import io.windlass.features.leaderboard.api.LeaderboardPacked;
 import io.windlass.features.leaderboard.core.BoardDivision;
+import io.windlass.features.leaderboard.core.BoardHolders;
+import io.windlass.features.leaderboard.core.BoardTables;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Ranges;
 import io.windlass.features.leaderboard.core.SpreadCauses;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Winners;
@@ -35,6 +36,7 @@ import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.feature.FinalFileFeature;
+import io.windlass.kernel.feature.HoldingFeature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.PublishingFeature;
 import io.windlass.kernel.feature.ScheduledFeature;
@@ -42,6 +44,7 @@ import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -69,11 +72,12 @@ public final class LeaderboardFeature
                 ExportedFeature<Leaderboards>,
                 PublishingFeature<Leaderboards>,
                 FinalFileFeature<Leaderboards>,
+                HoldingFeature<Leaderboards>,
                 UserDataFeature<Leaderboards>,
                 DocumentedFeature<Leaderboards>,
                 PackedFeature<Leaderboards>,
                 BatchFeature<Leaderboards> {
-    /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. */
+    /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. As many empty keys do. */
     private static final int TOMBSTONES_KEPT = 1_000;
 
     private final SortedSets sets;
@@ -119,7 +123,7 @@ public final class LeaderboardFeature
 
     @Override
     public List<RowType<?>> tables() {
-        return Ranges.allTables();
+        return BoardTables.all();
     }
 
     @Override
@@ -158,6 +162,11 @@ public final class LeaderboardFeature
     }
 
     @Override
+    public Optional<Holder> holder(Leaderboards committed, Object row) {
+        return BoardHolders.of(committed, row);
+    }
+
+    @Override
     public List<String> webhookEvents() {
         return List.of(Winners.SEASON_ENDED, Winners.SEASON_CORRECTED);
     }
@@ -168,6 +177,7 @@ public final class LeaderboardFeature
                 .closed()
                 .changedAfter(after)
                 .filter(season -> !committed.leaderboard(season.leaderboard()).isDeleted())
+                .filter(season -> !committed.past.isDividing(season.season()))
                 .map(season -> new FinalStandings(committed, season));
     }
 

@@ -73,8 +73,16 @@ public final class BoardEndpoints {
                             LeaderboardEndpoints.PATH + "/seasons/{season}/end",
                             Endpoint.Scope.OPERATE,
                             "Ends a season now and begins the next")
+                    .submits(SeasonOfBoard.class, RecordEndpoint.result(BoardAnswers.Ended.class), BoardEndpoints::end),
+            RecordEndpoint.delete(
+                            220,
+                            LeaderboardEndpoints.PATH + "/seasons/{season}",
+                            Endpoint.Scope.OPERATE,
+                            "Deletes a past season with its scores")
                     .submits(
-                            SeasonOfBoard.class, RecordEndpoint.result(BoardAnswers.Ended.class), BoardEndpoints::end));
+                            SeasonOfBoard.class,
+                            RecordEndpoint.result(BoardAnswers.DeletedSeason.class),
+                            BoardEndpoints::deleteSeason));
 
     private BoardEndpoints() {}
 
@@ -131,6 +139,13 @@ public final class BoardEndpoints {
         Board board = asked.board();
         return intent(
                 request, new BoardCommand.EndSeason(board.tenant(), board.id(), board.spread(request), asked.season()));
+    }
+
+    private static Read<Verb.Intent<Leaderboards>> deleteSeason(SeasonOfBoard asked, Request request) {
+        Board board = asked.board();
+        return intent(
+                request,
+                new BoardCommand.DeleteSeason(board.tenant(), board.id(), board.spread(request), asked.season()));
     }
 
     private static Read<Verb.Intent<Leaderboards>> remove(UserOfBoard asked, Request request) {

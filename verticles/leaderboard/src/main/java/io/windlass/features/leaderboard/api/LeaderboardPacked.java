@@ -60,10 +60,7 @@ public final class LeaderboardPacked {
 
     /** Resolves a handle; empty if it is unknown or belongs to another tenant. */
     static Optional<Leaderboard> find(Leaderboards state, int tenant, long handle) {
-        long number = handle & NUMBER_MASK;
-        return number == 0 || number > state.count()
-                ? Optional.empty()
-                : Optional.of(state.leaderboard(number)).filter(row -> row.tenant() == tenant && !row.isDeleted());
+        return state.numbered(handle & NUMBER_MASK).filter(row -> row.tenant() == tenant && !row.isDeleted());
     }
 
     /** All error codes, sorted by name. */

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.DropEmptyKeys;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
@@ -24,11 +25,11 @@ record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) 
     Answer top() {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         int from = RankPages.start(state, leaderboard, 0, LeaderboardFields.cursor(request));
-        Header header = Header.of(state, leaderboard);
-        List<Entry> entries = state.view().read(leaderboard, from, limit);
+        Header header = header();
+        List<Entry> entries = state.standings(leaderboard).read(leaderboard, from, limit);
         int next = from + entries.size();
-        Optional<String> cursor =
-                RankPages.next(request, header, next, () -> state.view().sortKey(leaderboard, 0, next - 1));
+        Optional<String> cursor = RankPages.next(
+                request, header, next, () -> state.standings(leaderboard).sortKey(leaderboard, 0, next - 1));
         return Answer.done(LeaderboardDocuments.page(header, entries, cursor));
     }
 
@@ -37,8 +38,10 @@ record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) 
         if (place.isEmpty()) {
             return Answer.rejected(LeaderboardRejection.USER_NOT_RANKED);
         }
-        Entry entry = state.view().read(leaderboard, place.getAsInt(), 1).get(0);
-        int total = state.view().size(leaderboard);
+        Entry entry = state.standings(leaderboard)
+                .read(leaderboard, place.getAsInt(), 1)
+                .get(0);
+        int total = state.standings(leaderboard).size(leaderboard);
         return Answer.done(LeaderboardDocuments.standing(entry, place.getAsInt(), total));
     }
 
@@ -47,31 +50,38 @@ record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) 
         if (place.isEmpty()) {
             return Answer.rejected(LeaderboardRejection.USER_NOT_RANKED);
         }
-        List<Entry> entries =
-                state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.SIDE, 4));
+        List<Entry> entries = state.standings(leaderboard)
+                .around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.SIDE, 4));
         return Answer.done(LeaderboardDocuments.list(entries));
     }
 
     /** A user without a score gets the top entries but no neighbours. */
     Answer view() {
-        List<Entry> top = state.view().read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
+        List<Entry> top = state.standings(leaderboard).read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
         OptionalInt place = place(LeaderboardFields.USER_QUERY);
         List<Entry> around = place.isEmpty()
                 ? List.of()
-                : state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.AROUND, 4));
-        return Answer.done(LeaderboardDocuments.view(Header.of(state, leaderboard), top, around));
+                : state.standings(leaderboard)
+                        .around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.AROUND, 4));
+        return Answer.done(LeaderboardDocuments.view(header(), top, around));
     }
 
     Answer among() {
         List<Id128> members =
                 request.get(LeaderboardFields.USERS).stream().map(this::member).toList();
-        List<Entry> entries = state.view().among(leaderboard, members);
+        List<Entry> entries = state.standings(leaderboard).among(leaderboard, members);
         return Answer.done(LeaderboardDocuments.list(entries));
+    }
+
+    private Header header() {
+        return leaderboard.equals(DropEmptyKeys.EMPTY)
+                ? new Header(request.get(LeaderboardFields.ID), 1, 0)
+                : Header.of(state, leaderboard);
     }
 
     private OptionalInt place(Field<String> user) {
         return request.find(user)
-                .map(name -> state.view().place(leaderboard, member(name)))
+                .map(name -> state.standings(leaderboard).place(leaderboard, member(name)))
                 .orElse(OptionalInt.empty());
     }
 
@@ -80,9 +90,14 @@ record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) 
     }
 
     Answer seasons() {
+        if (leaderboard.equals(DropEmptyKeys.EMPTY)) {
+            return Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
+        }
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
         return Answer.done(BoardAnswers.Seasons.of(
                 state.idOf(leaderboard),
-                state.seasons(leaderboard, request.number(LeaderboardFields.LIMIT, 100)),
+                state.seasons(leaderboard, limit + 1),
+                limit,
                 season -> state.size(leaderboard, season)));
     }
 

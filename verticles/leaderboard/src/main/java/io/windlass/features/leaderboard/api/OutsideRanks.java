@@ -42,7 +42,7 @@ record OutsideRanks(Request request, SortedSets sets, String set, boolean isAsce
         return new OutsideRanks(
                 request,
                 state.sets(),
-                LeaderboardDocuments.set(id, state.season(leaderboard.season())),
+                LeaderboardDocuments.set(id, state.season(leaderboard.season()).ordinal()),
                 leaderboard.isAscending(),
                 Header.of(state, leaderboard));
     }

@@ -5,6 +5,7 @@ import static io.windlass.base.wire.LittleEndian.u8;
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -22,6 +23,8 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedBytes;
 import io.windlass.kernel.packed.PackedResults;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -62,6 +65,24 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     }
 
     @Override
+    public boolean areIndependent() {
+        return true;
+    }
+
+    @Override
+    public Growth growth(Leaderboards state, int index) {
+        return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
+                ? good.value().growth(state)
+                : Growth.NONE;
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state, int index) {
+        return board(state, word(index, ScoreLayout.BOARD_AT))
+                .map(found -> BoardHolders.LEADERBOARD.of(caller().tenant(), found.id));
+    }
+
+    @Override
     public int partition(int index, int partitions) {
         return Slots.partitionIndex(LeaderboardPacked.slot(word(index, ScoreLayout.BOARD_AT)), partitions);
     }
@@ -81,6 +102,8 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     @Override
     public Optional<Event<Leaderboards>> usual(Leaderboards state, int index, Moment moment) {
         return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
+                        && state.find(commands[index].score().player().leaderboardName())
+                                .isPresent()
                         && KeyCommand.decide(good.value(), state, moment) instanceof Outcome.Logged<Leaderboards> logged
                         && logged.events().size() == 1
                 ? Optional.of(logged.events().get(0))

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.DropEmptyKeys;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -135,11 +136,14 @@ public final class RankEndpoints {
                 .inquiry(
                         tenant,
                         id,
-                        (state, now) -> BoardAnswers.readSeason(
-                                state,
-                                BoardKeys.name(tenant, id),
-                                season,
-                                row -> query.apply(new LocalRanks(request, state, row))));
+                        (state, now) ->
+                                season.orElse(1L) == 1 && DropEmptyKeys.isDropped(state, BoardKeys.name(tenant, id))
+                                        ? query.apply(new LocalRanks(request, state, DropEmptyKeys.EMPTY))
+                                        : BoardAnswers.readSeason(
+                                                state,
+                                                BoardKeys.name(tenant, id),
+                                                season,
+                                                row -> query.apply(new LocalRanks(request, state, row))));
     }
 
     private static Read<Verb.Watching<Leaderboards>> watching(Request request) {

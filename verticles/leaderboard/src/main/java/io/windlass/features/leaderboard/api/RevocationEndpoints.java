@@ -1,20 +1,26 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.features.leaderboard.revocation.ScoreHistory;
 import io.windlass.features.leaderboard.spread.SpreadWrites;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import java.util.List;
+import java.util.Optional;
 
 /** The endpoints that list and revoke a cheater's scores, and list past revocations. */
 public final class RevocationEndpoints {
@@ -67,7 +73,31 @@ public final class RevocationEndpoints {
                         request,
                         request.get(LeaderboardFields.USER_PATH),
                         request.find(LeaderboardFields.SEASON),
-                        history.command()))));
+                        history.command())))
+                .then(answer -> SpreadNames.has(request)
+                                || request.find(LeaderboardFields.SEASON).isEmpty()
+                        ? Plan.done(answer)
+                        : inquiry(request, withArchivedRank(history.command(), answer))
+                                .begin(partitions)
+                                .recover(why -> Plan.done(answer))));
+    }
+
+    /** An event cannot wait for a file, so its answer lacks the rank in an archived season. */
+    private static Question<Leaderboards> withArchivedRank(RevokeScores done, Answer answer) {
+        return (state, now) -> {
+            Optional<Long> rank = state.find(done.player().leaderboardName())
+                    .filter(any -> state.past.isArchived(done.season()))
+                    .map(row -> row.in(done.season(), Leaderboard.NEVER))
+                    .filter(row -> row.rules().isRankedHere())
+                    .flatMap(row -> state.standings(row).place(row, row.member(done.player())).stream()
+                            .mapToObj(place -> state.standings(row)
+                                    .read(row, place, 1)
+                                    .get(0)
+                                    .rank())
+                            .findAny());
+            return new Finding.Found<>(Answer.done(new ExtendedDocument(
+                    ((Answer.Accepted) answer).document(), out -> rank.ifPresent(own -> out.number("rank", own)))));
+        };
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> history(Request request) {

@@ -134,7 +134,9 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                             return new Finding.Found<>(NumberKey.FOREIGN);
                         }
                         String user = revoked.cause().player().user();
-                        if (isHidden(state, state.leaderboard(board), user, sequence)) {
+                        if (state.numbered(board)
+                                .map(row -> isHidden(state, row, user, sequence))
+                                .orElse(true)) {
                             chain.sequences.remove(chain.sequences.size() - 1);
                         } else {
                             chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));

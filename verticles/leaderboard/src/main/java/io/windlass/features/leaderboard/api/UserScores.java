@@ -10,7 +10,6 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.score.Held;
-import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
@@ -26,6 +25,7 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,36 +97,40 @@ final class UserScores {
     private record FindScores(EndUser user, int partition, long first) implements RowLookup<Leaderboards, FoundScores> {
         @Override
         public FoundScores read(Leaderboards state, Moment now) {
-            List<SeasonScore> found = new ArrayList<>();
-            long next = first;
-            for (int work = 0; next <= state.count() && work < SEASONS_AT_ONCE; work++) {
-                Leaderboard board = state.leaderboard(next++);
+            List<Leaderboard> boards = new ArrayList<>();
+            long next = state.index.next(first);
+            for (int work = 0; next != 0 && work < SEASONS_AT_ONCE; work++) {
+                Leaderboard board = state.leaderboard(next);
+                next = state.index.next(next + 1);
                 if (board.tenant() == user.tenant() && !board.isDeleted()) {
-                    Player player = Player.of(user.tenant(), state.idOf(board), user.userId());
-                    int before = found.size();
-                    for (Season season : state.seasons(board, Integer.MAX_VALUE)) {
-                        work++;
-                        Leaderboard then = board.in(season.number(), Leaderboard.NEVER);
-                        Held held =
-                                state.score(then, player).map(row -> row.held()).orElse(Held.NOTHING);
-                        Profile profile = state.profiles().of(then, then.member(player));
-                        boolean hasOnlyName = season.ordinal() == 1
-                                && found.size() == before
-                                && !profile.name().isEmpty();
-                        if (!held.isNothing() || hasOnlyName) {
-                            found.add(new SeasonScore(
-                                    partition,
-                                    board.number(),
-                                    player,
-                                    season.ordinal(),
-                                    board.rules().isSpread(),
-                                    held,
-                                    profile));
-                        }
-                    }
+                    boards.add(board);
+                    work += state.season(board.season()).ordinal();
                 }
             }
-            return new FoundScores(found, next <= state.count() ? next : 0);
+            return new FoundScores(
+                    RowNotFetchedException.readEach(boards, board -> scores(state, board)).stream()
+                            .flatMap(List::stream)
+                            .toList(),
+                    next);
+        }
+
+        private List<SeasonScore> scores(Leaderboards state, Leaderboard board) {
+            Player player = Player.of(user.tenant(), state.idOf(board), user.userId());
+            List<SeasonScore> all = RowNotFetchedException.readEach(state.seasons(board, Integer.MAX_VALUE), season -> {
+                Leaderboard then = board.in(season.number(), Leaderboard.NEVER);
+                return new SeasonScore(
+                        partition,
+                        board.number(),
+                        player,
+                        season.ordinal(),
+                        board.rules().isSpread(),
+                        state.past.held(then, player).orElse(Held.NOTHING),
+                        state.past.profile(then, player));
+            });
+            List<SeasonScore> held =
+                    all.stream().filter(one -> !one.held.isNothing()).toList();
+            SeasonScore oldest = all.get(all.size() - 1);
+            return held.isEmpty() && !oldest.profile.name().isEmpty() ? List.of(oldest) : held;
         }
     }
 

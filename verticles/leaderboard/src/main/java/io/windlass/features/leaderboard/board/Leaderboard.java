@@ -3,11 +3,12 @@ package io.windlass.features.leaderboard.board;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
-import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowCursor;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.SampledRow;
 import java.util.Optional;
 
 /**
@@ -53,11 +54,14 @@ public record Leaderboard(
     /** The lowest score wins. */
     public static final int ASCENDING = 1;
 
-    /** The row stays, because events and handles name it by its number. */
+    /** The row stays until all others of the leaderboard are freed. */
     public static final int DELETED = 2;
 
-    /** A deleted leaderboard had the same id. */
+    /** A deleted leaderboard may have had the same id. */
     public static final int RECREATED = 4;
+
+    /** It was deleted only because it was an empty Redis key, so a write over HTTP opens it again. Since format 5. */
+    public static final int DROPPED = 8;
 
     /** Scores are copied to the partitions of their ranges. Since format 4. */
     public static final int RANGED = 16;
@@ -184,6 +188,11 @@ public record Leaderboard(
     }
 
     public Leaderboard claimed() {
+        return flagged(CLAIMED);
+    }
+
+    /** Returns a copy with one more flag. */
+    public Leaderboard flagged(int flag) {
         return new Leaderboard(
                 number,
                 tenant,
@@ -194,7 +203,7 @@ public record Leaderboard(
                 endsAtNanos,
                 resetReference,
                 revokedAt,
-                flags | CLAIMED);
+                flags | flag);
     }
 
     public boolean isClaimed() {
@@ -218,6 +227,11 @@ public record Leaderboard(
     /** The scope of a player's event ids: all seasons, but no earlier leaderboard with this id. */
     public static Id128 eventScope(Id128 player, long number, int flags) {
         return (flags & RECREATED) == 0 ? player : member(player, number);
+    }
+
+    /** The number of the season in which a player has the key {@code member}. */
+    public static long seasonOf(Player player, Id128 member) {
+        return Hashes.unmix(player.member().high() ^ member.high());
     }
 
     /** The key of a player in the season. */
@@ -274,10 +288,20 @@ public record Leaderboard(
     private static final int BY_SHIFT = 16;
     private static final int FLAGS_SHIFT = 24;
 
-    private static final class Layout implements NumberedRowType<Leaderboard> {
+    private static final class Layout implements RowType<Leaderboard> {
+        @Override
+        public int keyWords() {
+            return 1;
+        }
+
         @Override
         public String name() {
             return "leaderboards";
+        }
+
+        @Override
+        public SampledRow sampled(Leaderboard row, ByteStore texts) {
+            return new SampledRow(row, texts.get(row.idReference).length);
         }
 
         @Override

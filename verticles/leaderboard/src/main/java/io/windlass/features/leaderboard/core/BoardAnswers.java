@@ -100,6 +100,11 @@ public final class BoardAnswers {
         }
     }
 
+    /** A season that was deleted. */
+    public record DeletedSeason(
+            @Property(example = "chess") String id,
+            @Property(example = "1", min = 1) long season) implements RecordDocument {}
+
     record ListedSeason(
             @Property(example = "1", min = 1) long season,
             @Property(example = "2") long total,
@@ -112,19 +117,18 @@ public final class BoardAnswers {
             @Property(max = LeaderboardFields.LIMIT_MAX) List<ListedSeason> seasons,
             @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {
-        public static Seasons of(String id, List<Season> page, ToIntFunction<Season> total) {
+        /** {@code page} has one more than {@code limit} seasons if another page follows. */
+        public static Seasons of(String id, List<Season> page, int limit, ToIntFunction<Season> total) {
             List<ListedSeason> listed = page.stream()
+                    .limit(limit)
                     .map(season -> new ListedSeason(
                             season.ordinal(),
                             total.applyAsInt(season),
                             season.beganAtNanos(),
                             Optional.of(season.endedAtNanos()).filter(end -> end != 0)))
                     .toList();
-            Season last = page.get(page.size() - 1);
             return new Seasons(
-                    id,
-                    listed,
-                    last.ordinal() == 1 ? Optional.empty() : Optional.of(Integer.toString(last.ordinal() - 1)));
+                    id, listed, page.stream().skip(limit).findFirst().map(next -> Integer.toString(next.ordinal())));
         }
     }
 

@@ -11,6 +11,8 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Command;
@@ -38,6 +40,11 @@ public sealed interface BoardCommand extends LeaderboardCommand {
 
     /** Decides for a leaderboard that exists, and that is spread if the sender thought so. */
     Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment);
+
+    @Override
+    default Optional<Holder> holder(Leaderboards state) {
+        return Optional.of(BoardHolders.LEADERBOARD.of(tenant(), id()));
+    }
 
     /** The outcome if there is no leaderboard. */
     default Outcome<Leaderboards> missing() {
@@ -170,19 +177,25 @@ public sealed interface BoardCommand extends LeaderboardCommand {
      */
     @Message(value = 0x020D, format = 3)
     record EndSeason(int tenant, String id, long spread, long season) implements BoardCommand {
+        /** The scores of a season leave memory after its end. */
+        @Override
+        public Growth growth(Leaderboards state) {
+            return BoardHolders.items(state, holder(state).orElseThrow()) > 0 ? Growth.NONE : Growth.CHANGE;
+        }
+
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment) {
             int current = state.season(row.season()).ordinal();
             boolean isCopy = spread > 0;
             if (!isCopy && season != current) {
-                return season > current
+                return state.inSeason(row, season).isEmpty()
                         ? Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND)
                         : Outcome.answered(answer(state, row));
             }
-            if (!isCopy && !state.hasRoomForSeason()) {
+            if (!isCopy && !state.hasRoomForSeason(row.isRanged())) {
                 return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
             }
-            long ended = season >= current && state.hasRoomForSeason() ? row.season() : 0;
+            long ended = season >= current && state.hasRoomForSeason(row.isRanged()) ? row.season() : 0;
             long end = state.lifecycle().nextEnd(row, moment);
             return rescheduled(
                     this, row, end, moment, new BoardEvent.SeasonEnded(row.number(), ended, end, Optional.of(this)));
@@ -191,6 +204,38 @@ public sealed interface BoardCommand extends LeaderboardCommand {
         Answer answer(Leaderboards state, Leaderboard row) {
             Season ended = state.season(state.inSeason(row, season).orElse(row).season());
             return Answer.done(BoardAnswers.Ended.of(id, ended));
+        }
+    }
+
+    /** Deletes a season that has ended, by its ordinal. */
+    @Message(value = 0x0252, format = 5)
+    record DeleteSeason(int tenant, String id, long spread, long season) implements BoardCommand, FreesSpace {
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Leaderboard row, Moment moment) {
+            int current = state.season(row.season()).ordinal();
+            Optional<Long> past =
+                    state.inSeason(row, season).filter(any -> season < current).map(Leaderboard::season);
+            boolean isCopy = spread > 0;
+            if (isCopy
+                    && season >= current
+                    && row.endsAtNanos() != Leaderboard.NEVER
+                    && row.endsAtNanos() - moment.timeNanos() < RESET_MARGIN_NANOS) {
+                return Outcome.answered(new Unavailable(Unavailable.Reason.STARTING, "the season is about to end"));
+            }
+            if (isCopy || past.isPresent()) {
+                return Outcome.logged(new BoardEvent.SeasonDeleted(row.number(), past.orElse(0L), this));
+            }
+            if (season == current) {
+                return Outcome.refused(LeaderboardRejection.SEASON_RUNNING);
+            }
+            // A retry must succeed while other partitions have it: only a success is passed on.
+            return spread != 0 && season < current
+                    ? Outcome.answered(answer())
+                    : Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND);
+        }
+
+        Answer answer() {
+            return Answer.done(new BoardAnswers.DeletedSeason(id, season));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.archive.ArchivedSeason;
+import io.windlass.features.leaderboard.archive.FreedRows;
+import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
@@ -17,7 +20,7 @@ import java.util.Map;
 /**
  * Divides the leaderboards in a split. Both children keep the numbers of all leaderboards and seasons, so handles and
  * old events keep their meaning. A child deletes the keys of its sibling, and their rows are freed as after any
- * deletion. Of a spread leaderboard it drops the members of its sibling at once.
+ * deletion. Of a spread leaderboard it drops the members of its sibling at once, and the archived ones in steps.
  */
 public final class BoardDivision {
     private final Leaderboards state;
@@ -47,6 +50,8 @@ public final class BoardDivision {
                 .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .inherited(Ranges.SeasonTotal.ROWS)
+                .copied(FreedRows.TABLES.toArray(RowType<?>[]::new))
+                .copied(SeasonArchive.TABLES.toArray(RowType<?>[]::new))
                 .by(
                         (state, fork) -> state.keys().keep(row -> fork.takes(route(state, row.tenant(), row.id()))),
                         Keyspace.tablesAfter().toArray(RowType<?>[]::new))
@@ -71,20 +76,19 @@ public final class BoardDivision {
     }
 
     private void divide() {
-        for (long number = 1; number <= state.count(); number++) {
-            Leaderboard row = state.leaderboard(number);
+        for (Leaderboard row : state.index.from(1).toList()) {
             state.ranges.moveTo(row, fork.partition());
             if (row.isDeleted()) {
                 continue;
             }
             if (row.rules().isSpread()) {
                 addSeasons(row);
-            } else if (!fork.takes(home(state, number))) {
+            } else if (!fork.takes(home(state, row.number()))) {
                 state.lifecycle().delete(row);
             }
         }
         // The last row fills the place of a removed one.
-        for (int place = (int) state.scores.count() - 1; place >= 0; place--) {
+        for (int place = (int) state.scores.count() - 1; place >= 0 && !spreadSeasons.isEmpty(); place--) {
             Leaderboard board = spreadSeasons.get((long) Score.season(state.scores.wordAt(place, Score.OWNERS)));
             if (board != null) {
                 divide(board, state.row(state.view().member(place)).orElseThrow());
@@ -96,6 +100,11 @@ public final class BoardDivision {
         for (Season season : state.seasons(row, Integer.MAX_VALUE)) {
             Leaderboard then = row.in(season.number(), Leaderboard.NEVER);
             spreadSeasons.put(then.season(), then);
+            state.past
+                    .archive
+                    .find(season.number())
+                    .filter(archived -> archived.length() > 0)
+                    .ifPresent(archived -> state.past.archive.seasons.put(archived.in(ArchivedSeason.Stage.DIVIDING)));
             if (row.isRanged()) {
                 spreadSeasons.put(then.twin().season(), then.twin());
             }

@@ -10,6 +10,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The events that change a leaderboard as a whole. Each {@code leaderboard} is its number. */
 sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboards> {
@@ -70,7 +71,12 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
-            return LeaderboardDocuments.deleted(committed, committed.leaderboard(leaderboard));
+            return IntStream.iterate(
+                            committed.freed.board(leaderboard, moment).seasons(),
+                            season -> season > 0,
+                            season -> season - 1)
+                    .mapToObj(season -> LeaderboardDocuments.deleted(cause, season))
+                    .toList();
         }
     }
 
@@ -113,6 +119,30 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.lifecycle().keepTies(state.leaderboard(leaderboard));
+        }
+    }
+
+    /** A past season was deleted. Its number is 0 if this partition has not had it. */
+    @Message(value = 0x02D2, format = 5)
+    record SeasonDeleted(long leaderboard, long season, BoardCommand.DeleteSeason cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            Leaderboard row = state.leaderboard(leaderboard);
+            if (season != 0) {
+                state.past.delete(row, season, moment);
+            }
+            state.lifecycle().count(row, true, cause.season());
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return cause.answer();
+        }
+
+        @Override
+        public List<Notice> notices(Leaderboards committed, Moment moment) {
+            return season == 0 ? List.of() : List.of(LeaderboardDocuments.deleted(cause, (int) cause.season()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Width;
 import io.windlass.kernel.rule.Moment;
@@ -18,12 +19,20 @@ import java.util.Optional;
 @Message(value = 0x0206, format = 1)
 record CloseSeason(@Width(4) long leaderboard, @Width(4) long season) implements LeaderboardCommand {
     @Override
+    public Growth growth(Leaderboards state) {
+        return Growth.NONE;
+    }
+
+    @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+        if (state.numbered(leaderboard).isEmpty()) {
+            return Outcome.answered(Answer.done());
+        }
         Leaderboard row = state.leaderboard(leaderboard);
         boolean isDue = row.season() == season
                 && row.endsAtNanos() != Leaderboard.NEVER
                 && row.endsAtNanos() <= moment.timeNanos()
-                && state.hasRoomForSeason();
+                && state.hasRoomForSeason(row.isRanged());
         return isDue
                 ? Outcome.preferring(
                         new BoardEvent.SeasonEnded(

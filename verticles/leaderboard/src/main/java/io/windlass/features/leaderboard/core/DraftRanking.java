@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.RankKey;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.ranking.Ranking;
 import io.windlass.features.leaderboard.score.Score;
@@ -20,11 +21,7 @@ import java.util.function.Predicate;
 /** The order of a season in a draft: its committed members, less the old and plus the new rows of the changed ones. */
 final class DraftRanking {
     /** The order of {@link LeaderboardView}. */
-    private static final Comparator<Score> ORDER = Comparator.<Score>comparingLong(
-                    row -> cost(row, row.points().first()))
-            .thenComparingLong(row -> cost(row, row.points().second()))
-            .thenComparingLong(Score::reachedAt)
-            .thenComparingLong(Score::userReference);
+    private static final Comparator<Score> ORDER = Comparator.comparing(RankKey::of);
 
     private final Leaderboards draft;
     private final Leaderboards committed;
@@ -114,12 +111,8 @@ final class DraftRanking {
         return committed.row(committed.view().member(ranking.memberAt(place))).orElseThrow();
     }
 
-    private static long cost(Score row, long points) {
-        return row.isAscending() ? points : ~points;
-    }
-
     /** The first index below {@code size} that fails a condition which all lower ones satisfy. */
-    private static int search(int size, IntPredicate holds) {
+    static int search(int size, IntPredicate holds) {
         int low = 0;
         for (int high = size; low < high; ) {
             int middle = (low + high) >>> 1;

@@ -38,13 +38,17 @@ public final class Drafts {
                 Rehearsal.begin(source, (long) ROWS_MAX * Rehearsal.ROW_WORK), state.sets(), Optional.of(committed));
     }
 
+    Leaderboards committed() {
+        return committed;
+    }
+
     public boolean isDraft() {
         return source instanceof Rehearsal;
     }
 
     /** Whether a leaderboard that is ranked here has no member. Any rule may ask. */
     public boolean isEmpty(Leaderboard board) {
-        return committed.view().members(board, 1).stream()
+        return committed.view().members(board.season(), 0, 1).stream()
                         .noneMatch(best -> state.score(best).isPresent())
                 && (isDraft() ? this : begin().drafts()).ranking(board).size() == 0;
     }

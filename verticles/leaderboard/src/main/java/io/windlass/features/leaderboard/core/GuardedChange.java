@@ -5,6 +5,8 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -75,6 +77,16 @@ public record GuardedChange(MemberChange change, List<Expected> expected) implem
     @Override
     public long touch(Leaderboards state) {
         return change.touch(state);
+    }
+
+    @Override
+    public Growth growth(Leaderboards state) {
+        return change.growth(state);
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return change.holder(state);
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * Routes keys by the {@link KeyRule} of their group. A group gets {@link KeyRule#TAGS} unless a released version
@@ -129,13 +128,14 @@ public record KeyHomes(SharedTable.Source edge) {
 
         @Override
         public TaggedKeys read(Leaderboards state, Moment now) {
-            long last = Math.min(state.count(), first + AT_ONCE - 1);
+
             boolean areFound = state.keys().hasTags()
-                    || LongStream.rangeClosed(first, last)
-                            .mapToObj(state::leaderboard)
+                    || state.index
+                            .from(first)
+                            .takeWhile(row -> row.number() < first + AT_ONCE)
                             .anyMatch(row -> !row.rules().isSpread()
                                     && BoardKeys.tag(state.idOf(row)).isPresent());
-            return new TaggedKeys(areFound, last < state.count());
+            return new TaggedKeys(areFound, state.index.next(first + AT_ONCE) != 0);
         }
     }
 }

@@ -17,6 +17,9 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 BoardCommand.CreateLeaderboard,
                 PlayerCommand,
                 Remains.ClearRemains,
+                FreeLeaderboards,
+                DropEmptyKeys,
+                SeasonCommand,
                 RangeCommand,
                 WinnersCommand {
     /** The event that deletes a leaderboard which is not spread. */

@@ -5,13 +5,11 @@ import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
-import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,23 +21,19 @@ public final class LeaderboardDocuments {
 
     private LeaderboardDocuments() {}
 
-    /** The notices that drop the seasons of a deleted leaderboard in external consumers. */
-    public static List<Notice> deleted(Leaderboards state, Leaderboard row) {
-        String id = state.idOf(row);
-        List<Notice> notices = new ArrayList<>();
-        for (Season season : state.seasons(row, Integer.MAX_VALUE)) {
-            Document data = out -> {
-                out.text("leaderboard", id);
-                out.number("season", season.ordinal());
-                out.flag("deleted", true);
-            };
-            notices.add(new Notice(
-                    row.tenant(),
-                    id + "/",
-                    data,
-                    Optional.of(Notice.Score.drop(set(id, season), row.rules().isSpread()))));
-        }
-        return notices;
+    /** The notice that drops the season with this ordinal in external consumers. */
+    static Notice deleted(BoardCommand deletion, int season) {
+        String id = deletion.id();
+        Document data = out -> {
+            out.text("leaderboard", id);
+            out.number("season", season);
+            out.flag("deleted", true);
+        };
+        return new Notice(
+                deletion.tenant(),
+                id + "/",
+                data,
+                Optional.of(Notice.Score.drop(set(id, season), deletion.spread() != 0)));
     }
 
     public static void points(DocumentWriter out, String user, Points points) {
@@ -91,25 +85,25 @@ public final class LeaderboardDocuments {
     }
 
     /** Returns the name of the season's sorted set in an external engine. */
-    public static String set(String leaderboard, Season season) {
-        return leaderboard + ":" + season.ordinal();
+    public static String set(String leaderboard, int ordinal) {
+        return leaderboard + ":" + ordinal;
     }
 
     /**
      * Builds the notice for external consumers; empty {@code points} mean the score was removed.
      */
-    public static Notice notice(Player player, Season season, Optional<Points> points) {
+    public static Notice notice(Player player, int ordinal, Optional<Points> points) {
         String leaderboard = player.leaderboard();
         return new Notice(
                 player.tenant(),
                 leaderboard + "/" + player.user(),
                 out -> {
                     out.text("leaderboard", leaderboard);
-                    out.number("season", season.ordinal());
+                    out.number("season", ordinal);
                     held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
                 },
                 Optional.of(
-                        new Notice.Score(set(leaderboard, season), player.user(), points.map(Points::first), false)));
+                        new Notice.Score(set(leaderboard, ordinal), player.user(), points.map(Points::first), false)));
     }
 
     /**
@@ -161,7 +155,7 @@ public final class LeaderboardDocuments {
             return new Header(
                     state.idOf(leaderboard),
                     state.season(leaderboard.season()).ordinal(),
-                    state.view().size(leaderboard));
+                    state.standings(leaderboard).size(leaderboard));
         }
 
         /** Adds the member count of another partition. */

@@ -22,7 +22,7 @@ public enum LeaderboardRejection implements Rejection {
     EVENT_EXISTS_DIFFERENT(1092, 422, Retry.NEW_ID, "The event_id was used for a different report"),
     /** The score would exceed 64 bits. */
     SCORE_OUT_OF_RANGE(1093, 422, Retry.NEW_ID, "The score would exceed 64 bits"),
-    /** The leaderboard has no such season yet. */
+    /** The leaderboard has no such season yet, or it was deleted. */
     SEASON_NOT_FOUND(1094, 404, Retry.NEVER, "The leaderboard has no such season"),
     /** Other scores of the leaderboard were revoked since this request was read. */
     REVOKED_MEANWHILE(1095, 409, Retry.SAME_ID, "Another revocation came first"),
@@ -41,7 +41,9 @@ public enum LeaderboardRejection implements Rejection {
             1099,
             409,
             Retry.NEVER,
-            "A deleted leaderboard with another partitioning had this id, and its copy in Redis: use another id");
+            "A deleted leaderboard with another partitioning had this id, and its copy in Redis: use another id"),
+    /** Only a past season can be deleted. */
+    SEASON_RUNNING(1146, 409, Retry.SAME_ID, "The season is running: end it first");
 
     private final Terms terms;
 

@@ -1,12 +1,14 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.RankKey;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.ranking.RankCount;
 import io.windlass.features.leaderboard.ranking.Ranking;
+import io.windlass.features.leaderboard.ranking.Rankings;
 import io.windlass.features.leaderboard.ranking.RecentGains;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
@@ -28,7 +30,7 @@ import java.util.OptionalLong;
  * Maintains the ranks of a partition's leaderboards from the committed scores. Used on the
  * partition's loop.
  */
-public final class LeaderboardView implements RowFollower {
+public final class LeaderboardView implements RowFollower, Standings {
     private static final int TOP = 10;
     private static final int SCANNED_MAX = 100_000;
 
@@ -36,13 +38,9 @@ public final class LeaderboardView implements RowFollower {
     private final Rows<Score> scores;
     private final BySecondPoints order;
 
-    /** Indexed by season number. */
-    private final List<Ranking> rankings = new ArrayList<>();
+    private final Rankings rankings;
 
     private final Map<Long, Top> tops = new HashMap<>();
-
-    /** The estimated memory use of all rankings, in bytes. */
-    private long memoryBytes;
 
     /** Never read; keeps the JIT compiler from eliminating the prefetch loads. */
     @SuppressWarnings("UnusedVariable")
@@ -94,33 +92,27 @@ public final class LeaderboardView implements RowFollower {
         this.state = state;
         this.scores = scores;
         this.order = new BySecondPoints(scores);
+        this.rankings = new Rankings(order);
         scores.follow(this);
     }
 
     @Override
     public void settled() {
+        state.index.settled();
         state.news.settled();
     }
 
     @Override
     public void leaves(int row, long[] words, int at) {
-        Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
-        if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
-            ranking.remove(merit(words, at), row);
-            memoryBytes += ranking.growth();
-        } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
-            ranking.countOutside(-1);
+        if (rankings.remove(row, words, at)) {
+            state.index.resized(Score.season(words[at + Score.OWNERS]));
         }
     }
 
     @Override
     public void enters(int row, long[] words, int at) {
-        Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
-        if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
-            ranking.add(merit(words, at), row, words[at + Score.SECOND], words[at + Score.REACHED_AT]);
-            memoryBytes += ranking.growth();
-        } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
-            ranking.countOutside(1);
+        if (rankings.add(row, words, at)) {
+            state.index.resized(Score.season(words[at + Score.OWNERS]));
         }
     }
 
@@ -151,15 +143,15 @@ public final class LeaderboardView implements RowFollower {
 
     @Override
     public long memoryBytes() {
-        return memoryBytes;
+        return rankings.memoryBytes();
     }
 
-    /** The number of members of a leaderboard, including externally ranked ones. */
+    @Override
     public int size(Leaderboard leaderboard) {
         return ranking(leaderboard.season()).size();
     }
 
-    /** Returns a member's zero-based index; empty if the member is not ranked here. */
+    @Override
     public OptionalInt place(Leaderboard leaderboard, Id128 member) {
         int row = row(member);
         return row < 0
@@ -167,7 +159,7 @@ public final class LeaderboardView implements RowFollower {
                 : OptionalInt.of(ranking(leaderboard.season()).place(merit(row), row));
     }
 
-    /** Returns a member's rank, from 1; empty if the member is not ranked here. */
+    /** Returns a member's rank, from 1; empty if the member is not ranked here, or the season is archived. */
     public OptionalLong rank(long leaderboard, Id128 member) {
         int row = row(member);
         if (row < 0) {
@@ -175,6 +167,9 @@ public final class LeaderboardView implements RowFollower {
         }
 
         int season = Score.season(scores.wordAt(row, Score.OWNERS));
+        if (state.past.archive.find(season).isPresent()) {
+            return OptionalLong.empty();
+        }
         Tie tie = state.lifecycle().tie(state.leaderboard(leaderboard), season);
         return OptionalLong.of(ranking(season).rank(tie, merit(row), row));
     }
@@ -190,7 +185,7 @@ public final class LeaderboardView implements RowFollower {
         return Answer.done(new LeaderboardDocuments.Ranked(accepted.document(), rank.getAsLong()));
     }
 
-    /** Returns up to {@code limit} entries, starting at index {@code from}. */
+    @Override
     public List<Entry> read(Leaderboard leaderboard, int from, int limit) {
         List<Entry> entries = new ArrayList<>();
         ranking(leaderboard.season())
@@ -219,12 +214,10 @@ public final class LeaderboardView implements RowFollower {
         return row;
     }
 
-    /** Numbers that rise with the places, as {@link BySecondPoints} has them; partitions break ties of points. */
-    public List<Long> sortKey(Leaderboard leaderboard, long partition, int place) {
-        int row = ranking(leaderboard.season()).memberAt(place);
-        long reached = scores.wordAt(row, Score.REACHED_AT);
-        long second = Score.merit(scores.wordAt(row, Score.SECOND), reached);
-        return List.of(~merit(row), ~second, partition, reached, scores.wordAt(row, Score.OWNERS));
+    @Override
+    public RankKey keyAt(Leaderboard leaderboard, int place) {
+        return RankKey.of(
+                state.row(member(ranking(leaderboard.season()).memberAt(place))).orElseThrow());
     }
 
     /** The number of changes of a leaderboard. */
@@ -256,7 +249,7 @@ public final class LeaderboardView implements RowFollower {
 
     /** The number of a season's {@link RecentGains}, which are kept from the first call on. */
     public long rises(Leaderboard leaderboard) {
-        return ranking(leaderboard.season()).rises().count();
+        return rankings.open(leaderboard.season()).rises().count();
     }
 
     /**
@@ -264,7 +257,7 @@ public final class LeaderboardView implements RowFollower {
      * on.
      */
     public Optional<String> overtaker(Leaderboard leaderboard, Points points, int place, long since) {
-        Ranking ranking = ranking(leaderboard.season());
+        Ranking ranking = rankings.open(leaderboard.season());
         RecentGains rises = ranking.rises();
         long score = leaderboard.isAscending() ? ~points.first() : points.first();
         for (long i = rises.count() - 1; i >= rises.oldest(since); i--) {
@@ -286,7 +279,7 @@ public final class LeaderboardView implements RowFollower {
         return ranking(leaderboard.season()).above(leaderboard.isAscending() ? ~score : score);
     }
 
-    /** Counts the members with better points, and with equal ones if {@code withTies}. */
+    @Override
     public int ahead(Leaderboard leaderboard, Points points, boolean withTies) {
         int low = above(leaderboard, points.first());
         int high = from(leaderboard, points.first());
@@ -310,20 +303,14 @@ public final class LeaderboardView implements RowFollower {
                 : ranking(leaderboard.season()).above(merit - 1);
     }
 
-    /** The keys of up to {@code limit} members that are ranked here. */
-    List<Id128> members(Leaderboard leaderboard, int limit) {
+    /** The keys of up to {@code limit} members that are ranked here, starting at index {@code from}. */
+    List<Id128> members(long season, int from, int limit) {
         List<Id128> members = new ArrayList<>();
-        ranking(leaderboard.season()).read(Tie.FIRST, 0, limit, (rank, row) -> members.add(member(row)));
+        ranking(season).read(Tie.FIRST, from, limit, (rank, row) -> members.add(member(row)));
         return members;
     }
 
-    /** Returns the entry at {@code place} and up to {@code each} entries on either side. */
-    public List<Entry> around(Leaderboard leaderboard, int place, int each) {
-        int from = Math.max(0, place - each);
-        return read(leaderboard, from, place - from + 1 + each);
-    }
-
-    /** Returns the entries of {@code members}, ranked relative to each other. */
+    @Override
     public List<Entry> among(Leaderboard leaderboard, List<Id128> members) {
         Ranking all = ranking(leaderboard.season());
         List<Integer> rows = members.stream()
@@ -377,9 +364,12 @@ public final class LeaderboardView implements RowFollower {
     }
 
     Ranking ranking(long season) {
-        while (rankings.size() <= season) {
-            rankings.add(new Ranking(order));
-        }
-        return rankings.get((int) season);
+        return rankings.find(season);
+    }
+
+    /** Frees the ranks of a season if it has no members in memory. */
+    void release(long season) {
+        rankings.release(season);
+        tops.remove(season);
     }
 }

@@ -2,11 +2,11 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Leaderboard.Rules;
 import io.windlass.features.leaderboard.board.Player;
-import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
@@ -37,28 +37,13 @@ import java.util.Optional;
 
 /** The leaderboards of one partition. */
 public final class Leaderboards implements ChannelState {
-    static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
+    static final RowType<NamedRow> NAMES = NamedRow.removableRows("leaderboard-names");
     static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
 
-    public static final List<RowType<?>> TABLES = Keyspace.tablesAfter(
-            Leaderboard.ROWS,
-            NAMES,
-            Spread.ROWS,
-            Season.ROWS,
-            ClosedSeason.ROWS,
-            Score.ROWS,
-            EVENTS,
-            Lifecycle.Successor.ROWS,
-            Lifecycle.Zone.ROWS,
-            Lifecycle.SpreadChange.ROWS,
-            Remains.Rest.ROWS,
-            Profiles.PlayerName.ROWS,
-            Profiles.ScoreMetadata.ROWS,
-            Winners.Tally.ROWS,
-            Winners.Unsent.ROWS);
-
-    public final NameIndex<Leaderboard> byName = new NameIndex<>(
-            row -> Optional.of(leaderboard(row + 1L)).filter(one -> !one.isDeleted()), Leaderboard::tenant, this::idOf);
+    public final NameIndex<Leaderboard> byName;
+    public final BoardIndex index;
+    public final PastSeasons past;
+    public final FreedRows freed;
     public final Ranges ranges;
     public final Forks forks;
     public final BoardNews news = new BoardNews(this);
@@ -99,6 +84,13 @@ public final class Leaderboards implements ChannelState {
         this.scores = source.rows(Score.ROWS);
         this.events = source.rows(EVENTS);
         this.bytes = source.bytes();
+        this.byName = new NameIndex<>(
+                row -> numbered(leaderboards.wordAt(row, 0)).filter(one -> !one.isDeleted()),
+                Leaderboard::tenant,
+                this::idOf);
+        this.index = new BoardIndex(this, source);
+        this.past = new PastSeasons(this, source);
+        this.freed = new FreedRows(source);
         this.view = new LeaderboardView(this, scores);
         this.tombstones = new Tombstones(scores);
         this.lifecycle = new Lifecycle(this, source);
@@ -108,6 +100,7 @@ public final class Leaderboards implements ChannelState {
         this.keys = new Keyspace(source, committed.map(Leaderboards::keys));
         this.drafts = new Drafts(this, source, committed.orElse(this));
         this.ranges = new Ranges(this, source);
+        leaderboards.follow(index);
         leaderboards.follow(news);
         leaderboards.follow(ends);
         leaderboards.follow(byName);
@@ -119,7 +112,7 @@ public final class Leaderboards implements ChannelState {
         return sets;
     }
 
-    /** The ranks, which reflect committed rows only. */
+    /** The ranks of the committed scores that are in memory. */
     public LeaderboardView view() {
         return view;
     }
@@ -199,9 +192,9 @@ public final class Leaderboards implements ChannelState {
         return finder.find(number).orElseThrow(() -> new Invariant("a leaderboard has no row"));
     }
 
-    /** The highest number of a leaderboard. Deleted ones keep their numbers. */
-    public long count() {
-        return leaderboards.count();
+    /** The leaderboard with a number, unless it is freed. */
+    public Optional<Leaderboard> numbered(long number) {
+        return finder.find(number);
     }
 
     public Drafts drafts() {
@@ -243,16 +236,21 @@ public final class Leaderboards implements ChannelState {
 
     /** The number of members of a leaderboard in one of its seasons. */
     public int size(Leaderboard leaderboard, Season season) {
-        return view.size(leaderboard.in(season.number(), Leaderboard.NEVER));
+        Leaderboard then = leaderboard.in(season.number(), Leaderboard.NEVER);
+        return standings(then).size(then);
     }
 
-    /** The number that the next season gets. */
-    long nextSeason() {
-        return seasons.count() + 1;
+    /** The ranks of a leaderboard's season, wherever its scores are. */
+    public Standings standings(Leaderboard board) {
+        return past.archive
+                .find(board.season())
+                .filter(season -> season.length() > 0)
+                .<Standings>map(season -> new ArchivedStandings(this, season))
+                .orElse(view);
     }
 
-    boolean hasRoomForSeason() {
-        return seasons.count() + 1 < Score.SEASONS_MAX;
+    boolean hasRoomForSeason(boolean isRanged) {
+        return freed.seasonNumbers.hasRoom(isRanged ? 2 : 1);
     }
 
     /** The score of a player in the season of a leaderboard. */

@@ -63,7 +63,7 @@ public final class Lifecycle {
      * The meaning of a {@link Spread} row that is no opening: a deletion, the end of a season, or
      * else new settings.
      *
-     * @param endedSeason the ordinal of the season, or 0
+     * @param endedSeason the ordinal of the season that has ended or was deleted, or 0
      */
     record SpreadChange(long number, boolean isDeletion, long endedSeason) {
         static final RecordTable<Long, SpreadChange> ROWS =
@@ -97,10 +97,29 @@ public final class Lifecycle {
      */
     public boolean wouldMixCopies(Id128 name, boolean isSpread) {
         return state.sets().hasSeveralWriters()
-                && names.find(Key.of(name))
-                        .map(first -> state.leaderboard(newest(first.handle())))
-                        .filter(row -> row.isDeleted() && row.rules().isSpread() != isSpread)
-                        .isPresent();
+                && lastNamed(name)
+                        .map(row -> row.isDeleted() && row.rules().isSpread() != isSpread)
+                        .orElseGet(() -> isSpread && state.freed.flagsOf(name).isPresent());
+    }
+
+    /** The newest leaderboard with a name, even a deleted one, unless it is freed. */
+    Optional<Leaderboard> lastNamed(Id128 name) {
+        return names.find(Key.of(name)).map(first -> state.leaderboard(newest(first.handle())));
+    }
+
+    /** Makes sure that a name no longer leads to a deleted leaderboard; true if it leads nowhere from now on. */
+    boolean releaseName(Id128 name, long number) {
+        Optional<Leaderboard> newest = lastNamed(name);
+        if (newest.isEmpty()) {
+            return false;
+        }
+        successors.removeIfPresent(names.word(Key.of(name), NamedRow.HANDLE, 0));
+        if (newest.get().number() == number) {
+            names.remove(Key.of(name));
+            return true;
+        }
+        names.put(new NamedRow(name, newest.get().number()));
+        return false;
     }
 
     /** The commands that the leader sends by itself. Reads committed rows only. */
@@ -109,7 +128,10 @@ public final class Lifecycle {
                         state.ends().due(deadlines),
                         state.tombstones().due(tombstonesKept),
                         state.winners().due(deadlines),
-                        state.remains().due(deadlines))
+                        state.remains().due(deadlines),
+                        state.past.steps.due(deadlines),
+                        FreeLeaderboards.due(state),
+                        DropEmptyKeys.due(state, tombstonesKept))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -120,7 +142,8 @@ public final class Lifecycle {
 
     /** Whether the season with this number is one of the leaderboard's. */
     public boolean hasSeason(Leaderboard row, long season) {
-        return state.inSeason(row, state.season(season).ordinal())
+        return seasons.find(Key.of(season))
+                .flatMap(found -> state.inSeason(row, found.ordinal()))
                 .filter(then -> then.season() == season)
                 .isPresent();
     }
@@ -190,7 +213,9 @@ public final class Lifecycle {
                     : creation.inOldestFormat();
         }
         if (change.get().isDeletion) {
-            return new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
+            return change.get().endedSeason > 0
+                    ? new BoardCommand.DeleteSeason(row.tenant(), id, number, change.get().endedSeason)
+                    : new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
         }
         return change.get().endedSeason > 0
                 ? new BoardCommand.EndSeason(row.tenant(), id, number, change.get().endedSeason)
@@ -240,7 +265,7 @@ public final class Lifecycle {
                 .filter(row -> (row.flags() & Leaderboard.ASCENDING) != flags)
                 .ifPresent(this::delete);
         Optional<Leaderboard> existing = state.find(name);
-        long number = existing.map(Leaderboard::number).orElse(leaderboards.count() + 1);
+        long number = existing.map(Leaderboard::number).orElseGet(() -> state.freed.boardNumbers.take(1));
         if (command.spread() > 0) {
             spread.put(new Spread(command.spread(), number));
         }
@@ -263,7 +288,7 @@ public final class Lifecycle {
                 endNanos,
                 command.reset().isEmpty() ? 0 : state.store(command.reset()),
                 0,
-                flags | (first.isPresent() ? Leaderboard.RECREATED : 0)));
+                flags | (first.isPresent() || state.freed.boardNumbers.hasFreed() ? Leaderboard.RECREATED : 0)));
         return state.leaderboard(number);
     }
 
@@ -324,10 +349,12 @@ public final class Lifecycle {
 
     /** Adds a season, and its twin if the leaderboard has {@link Ranges}; returns its number. */
     private long beginSeason(int flags, int ordinal, long before, Moment moment) {
-        long last = (flags & Leaderboard.RANGED) == 0 ? before : beginSeason(0, ordinal, before, moment);
-        long number = state.nextSeason();
-        seasons.put(new Season(number, ordinal, (int) last, moment.timeNanos(), 0));
-        return number;
+        int width = (flags & Leaderboard.RANGED) == 0 ? 1 : 2;
+        long first = state.freed.seasonNumbers.take(width);
+        for (int i = 0; i < width; i++) {
+            seasons.put(new Season(first + i, ordinal, (int) (i == 0 ? before : first), moment.timeNanos(), 0));
+        }
+        return first + width - 1;
     }
 
     /** Has the final standings of a season written again, if it is closed. */

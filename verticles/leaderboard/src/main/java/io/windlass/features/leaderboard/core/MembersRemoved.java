@@ -33,7 +33,7 @@ public record MembersRemoved(@Width(4) long count, @Width(4) long season, Remove
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         return cause.players().stream()
-                .map(one -> LeaderboardDocuments.notice(one, committed.season(season), Optional.empty()))
+                .map(one -> LeaderboardDocuments.notice(one, committed.freed.ordinal(season, moment), Optional.empty()))
                 .toList();
     }
 

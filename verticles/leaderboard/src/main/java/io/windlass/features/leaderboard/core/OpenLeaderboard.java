@@ -81,7 +81,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
                         .isPresent()) {
             return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
-        return state.hasRoomForSeason()
+        return state.hasRoomForSeason(!bounds.isEmpty())
                 ? Outcome.logged(event.apply(spread == NEXT ? numbered(next) : this))
                 : Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
     }

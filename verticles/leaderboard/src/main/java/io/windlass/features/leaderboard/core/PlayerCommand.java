@@ -12,6 +12,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.CommandId;
@@ -26,8 +28,6 @@ import java.util.Optional;
 
 /** The commands that name and remove one player, with their events. */
 public sealed interface PlayerCommand extends LeaderboardCommand {
-    /** The memory of a queued command with the largest texts. */
-    int PROFILE_BYTES = 4_096;
 
     /** The command of a report that has texts. */
     static PlayerCommand report(ReportScore score, Optional<CommandId> id, Profile.Change change) {
@@ -67,7 +67,17 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record ReportScoreWithProfile(ReportScore score, Profile.Change change) implements PlayerCommand {
         @Override
         public int bytes() {
-            return PROFILE_BYTES;
+            return score.bytes() + change.bytes();
+        }
+
+        @Override
+        public Growth growth(Leaderboards state) {
+            return BoardHolders.isKnown(state, score.player()) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
+        @Override
+        public Optional<Holder> holder(Leaderboards state) {
+            return score.holder(state);
         }
 
         @Override
@@ -82,7 +92,17 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
             implements PlayerCommand, IdempotentCommand<Leaderboards> {
         @Override
         public int bytes() {
-            return PROFILE_BYTES;
+            return event.bytes() + change.bytes();
+        }
+
+        @Override
+        public Growth growth(Leaderboards state) {
+            return BoardHolders.isKnown(state, event.score().player()) ? Growth.CHANGE : Growth.NEW_ITEM;
+        }
+
+        @Override
+        public Optional<Holder> holder(Leaderboards state) {
+            return event.holder(state);
         }
 
         @Override
@@ -106,7 +126,9 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record SetProfile(long leaderboard, Player player, Profile.Change change) implements PlayerCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            return Outcome.logged(new ProfileSet(this));
+            return state.numbered(leaderboard).isEmpty()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new ProfileSet(this));
         }
     }
 
@@ -147,14 +169,19 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
             if (then.isEmpty()) {
                 return Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND);
             }
-            return state.score(then.get(), player).isEmpty()
+            return state.past.held(then.get(), player).isEmpty()
                     ? Outcome.refused(LeaderboardRejection.USER_NOT_RANKED)
-                    : state.winners()
-                            .correcting(
-                                    then.get().season(),
-                                    new PlayerRemoved(
-                                            now.get().number(), then.get().season(), this),
-                                    new LateRemovalNoted(then.get().season(), this));
+                    : state.past.restoring(
+                            then.get(),
+                            player,
+                            state.winners()
+                                    .correcting(
+                                            then.get().season(),
+                                            new PlayerRemoved(
+                                                    now.get().number(),
+                                                    then.get().season(),
+                                                    this),
+                                            new LateRemovalNoted(then.get().season(), this)));
         }
     }
 
@@ -175,7 +202,8 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
-            return List.of(LeaderboardDocuments.notice(cause.player, committed.season(season), Optional.empty()));
+            return List.of(LeaderboardDocuments.notice(
+                    cause.player, committed.freed.ordinal(season, moment), Optional.empty()));
         }
     }
 
@@ -184,7 +212,9 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record EraseRevocations(int tenant, Id128 user) implements PlayerCommand, FreesSpace {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            return state.count() == 0 ? Outcome.answered(Answer.done()) : Outcome.logged(new RevocationsErased(this));
+            return state.freed.boardNumbers.isUnused()
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new RevocationsErased(this));
         }
     }
 

@@ -8,6 +8,8 @@ import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.PackableCommand;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -90,6 +92,18 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
     }
 
     @Override
+    public Growth growth(Leaderboards state) {
+        return has(KNOWN_ONLY) || entries.stream().allMatch(one -> BoardHolders.isKnown(state, one.player))
+                ? Growth.NONE
+                : Growth.NEW_ITEM;
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return Optional.of(BoardHolders.LEADERBOARD.of(tenant, leaderboard));
+    }
+
+    @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         Id128 name = name();
         if (state.keys().hash(name, moment).isPresent()) {
@@ -112,14 +126,14 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
         if (found.isEmpty() && state.lifecycle().wouldMixCopies(name(), false)) {
             return Outcome.refused(LeaderboardRejection.PARTITIONING_DIFFERS);
         }
-        if (found.isEmpty() && !state.hasRoomForSeason()) {
+        if (found.isEmpty() && !state.hasRoomForSeason(false)) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
         }
         Optional<ScoreChanges> changes = ScoreChanges.of(this, state, found);
         if (changes.isEmpty()) {
             return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }
-        long season = found.isPresent() ? found.get().season() : state.nextSeason();
+        long season = found.isPresent() ? found.get().season() : state.freed.seasonNumbers.next();
         return changes.get().list().isEmpty()
                 ? Outcome.answered(changes.get().answer())
                 : Outcome.logged(new ScoresPut(

@@ -86,7 +86,7 @@ public sealed interface RangeCommand extends LeaderboardCommand {
         public void evolve(Leaderboards state, Moment moment) {
             state.channels().receive(cause.arrival);
             state.inSeason(state.lifecycle().spread(cause.opening), cause.season)
-                    .filter(row -> !row.isDeleted())
+                    .filter(row -> !row.isDeleted() && !state.past.isArchived(row.season()))
                     .ifPresent(row -> state.ranges.store(row, cause));
         }
     }

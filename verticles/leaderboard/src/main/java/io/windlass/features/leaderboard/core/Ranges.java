@@ -1,10 +1,10 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.RankKey;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.profile.Profile;
-import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.Season;
@@ -15,9 +15,7 @@ import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,14 +88,6 @@ public final class Ranges {
         this.totals = SeasonTotal.ROWS.in(source);
     }
 
-    /** All tables of leaderboards, with those of format 4. */
-    public static List<RowType<?>> allTables() {
-        List<RowType<?>> all = new ArrayList<>(Leaderboards.TABLES);
-        all.addAll(List.of(RangedBoard.ROWS, SeasonTotal.ROWS, Lifecycle.SeasonTie.ROWS, Profiles.Erasure.ROWS));
-        all.addAll(CHANNELS.all());
-        return all;
-    }
-
     Optional<Division> division(Leaderboard row) {
         return boards.find(row.number()).map(RangedBoard::division);
     }
@@ -131,6 +121,9 @@ public final class Ranges {
         }
         RangedBoard board = boards.find(row.number()).orElseThrow();
         Score now = state.row(member).orElseThrow();
+        if (state.past.isArchived(now.season())) {
+            return;
+        }
         Function<Score, Integer> range =
                 score -> board.division.partition(score.points().first(), row.isAscending(), board.partition);
         Optional<Integer> owner = Optional.of(now).filter(Score::isRanked).map(range);
@@ -161,6 +154,15 @@ public final class Ranges {
     /** The version in the copy of a score whose user lives in the partition with this index. */
     static Held copy(Score score, long index) {
         return new Held(score.points(), index << SEQUENCE_BITS | (score.reachedAt() & ((1L << SEQUENCE_BITS) - 1)));
+    }
+
+    /**
+     * Makes the {@link RankKey#numbers} of a score and of its copy the same, so that a cursor outlasts the copies. No
+     * event sets two such scores, so the last number never breaks a tie.
+     */
+    static List<Long> sortKey(List<Long> key) {
+        long index = key.get(2) % Lineage.PARTITIONS_MAX;
+        return List.of(key.get(0), key.get(1), key.get(2) - index, key.get(3) | index << SEQUENCE_BITS, Long.MAX_VALUE);
     }
 
     /** Gives this partition its number after a split. */

@@ -28,7 +28,7 @@ import java.util.Optional;
 public final class Remains {
     private static final int PER_COMMAND = 1_000;
     private static final int PER_POLL = 16_000;
-    private static final int LEADERBOARDS_PER_POLL = 256;
+    private static final int LEADERBOARDS_PER_POLL = 1_000;
 
     private final Leaderboards state;
     private final Records<Long, Rest> rests;
@@ -49,7 +49,7 @@ public final class Remains {
      * Frees rows of a deleted leaderboard. Sent by the node, perhaps more than once.
      *
      * @param members the keys of scores, or those of players if only names are left
-     * @param next the season to go on with, if there are no members; -1 when all is freed
+     * @param next the season to go on with; -1 when all is freed
      */
     @Message(value = 0x0212, format = 3)
     record ClearRemains(Rest rest, List<Id128> members, long next) implements LeaderboardCommand, FreesSpace {
@@ -79,6 +79,10 @@ public final class Remains {
         this.scan = new OutsideScan(source.rows(Score.ROWS));
     }
 
+    boolean isClearing(Leaderboard deleted) {
+        return rests.contains(deleted.number());
+    }
+
     void add(Leaderboard deleted) {
         rests.put(new Rest(deleted.number(), deleted.season()));
     }
@@ -97,6 +101,15 @@ public final class Remains {
             deadlines.again();
             hasScanned |= isOutside;
             List<Id128> members = members(row, room);
+            if (!isOutside
+                    && !members.isEmpty()
+                    && members.size() <= PER_COMMAND
+                    && members.size() == state.view().size(row)) {
+                due.add(new ClearRemains(
+                        rest, members, next(row.in(state.season(rest.season).before(), Leaderboard.NEVER))));
+                room -= members.size();
+                continue;
+            }
             for (int i = 0; i < members.size(); i += PER_COMMAND) {
                 List<Id128> part = members.subList(i, Math.min(members.size(), i + PER_COMMAND));
                 due.add(new ClearRemains(rest, List.copyOf(part), rest.season));
@@ -113,7 +126,7 @@ public final class Remains {
         if (row.season() == 0) {
             return state.profiles().named(row.number(), limit);
         }
-        List<Id128> members = new ArrayList<>(state.view().members(row, limit));
+        List<Id128> members = new ArrayList<>(state.view().members(row.season(), 0, limit));
         if (members.isEmpty() && state.view().size(row) > 0) {
             scan.step(row.season(), limit, members::add);
         }
@@ -124,7 +137,7 @@ public final class Remains {
     private long next(Leaderboard row) {
         long season = row.season();
         for (int i = 0; i < PER_COMMAND && season != 0; i++) {
-            if (state.size(row, state.season(season)) > 0) {
+            if (state.view().ranking(season).size() > 0) {
                 break;
             }
             season = state.season(season).before();
@@ -148,7 +161,7 @@ public final class Remains {
             }
         }
         for (long season = rest.season;
-                season > Math.max(0, step.next);
+                season != 0 && season != step.next;
                 season = state.season(season).before()) {
             if (closedSeasons.contains(Key.of(season))) {
                 closedSeasons.remove(Key.of(season));

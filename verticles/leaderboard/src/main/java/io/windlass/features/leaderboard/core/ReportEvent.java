@@ -5,6 +5,8 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
@@ -40,6 +42,16 @@ public record ReportEvent(CommandId id, ReportScore score)
     @Override
     public long touch(Leaderboards state) {
         return state.touch(score.player(), Optional.of(id));
+    }
+
+    @Override
+    public Growth growth(Leaderboards state) {
+        return score.growth(state);
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return score.holder(state);
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -38,6 +40,16 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
     @Override
     public long touch(Leaderboards state) {
         return state.touch(player, Optional.empty());
+    }
+
+    @Override
+    public Growth growth(Leaderboards state) {
+        return BoardHolders.isKnown(state, player) ? Growth.NONE : Growth.NEW_ITEM;
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return Optional.of(BoardHolders.LEADERBOARD.of(player.tenant(), player.leaderboard()));
     }
 
     @Override

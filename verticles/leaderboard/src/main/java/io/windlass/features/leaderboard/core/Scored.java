@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
@@ -11,7 +12,6 @@ import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.score.ScoreReport;
-import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -89,16 +89,14 @@ public record Scored(
 
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
-        Leaderboard row = committed.leaderboard(leaderboard);
-        Player player = Player.of(row.tenant(), committed.idOf(row), userOf(committed));
-        Season season = committed.season(row.season());
-        while (!Leaderboard.member(player.member(), season.number()).equals(member)) {
-            if (season.before() == 0) {
-                // An event without its user, whose member has been purged since.
-                return List.of();
-            }
-            season = committed.season(season.before());
+        String name = userOf(committed);
+        if (name.isEmpty()) {
+            // An event without its user, whose member has left memory since.
+            return List.of();
         }
+        FreedRows.BoardName board = committed.freed.board(leaderboard, moment);
+        Player player = Player.of(board.tenant(), board.id(), name);
+        int season = committed.freed.ordinal(Leaderboard.seasonOf(player, member), moment);
         return List.of(LeaderboardDocuments.notice(player, season, Optional.of(after)));
     }
 
@@ -106,7 +104,10 @@ public record Scored(
     @Override
     public List<Notice> noticesAfterHeir(Leaderboards committed, Moment moment) {
         boolean isPresent = user.isEmpty()
-                && !committed.leaderboard(leaderboard).isDeleted()
+                && committed
+                        .numbered(leaderboard)
+                        .filter(row -> !row.isDeleted())
+                        .isPresent()
                 && committed.score(member).map(Score::held).equals(Optional.of(new Held(after, moment.sequence())));
         return isPresent ? notices(committed, moment) : List.of();
     }
@@ -118,6 +119,10 @@ public record Scored(
 
     @Override
     public Command<Leaderboards> cause(Leaderboards state) {
+        if (state.numbered(leaderboard).isEmpty()) {
+            // A later state has freed the leaderboard, and no other has an empty id.
+            return new ReportScore(Player.of(0, "", userOf(state)), report, false);
+        }
         Leaderboard row = state.leaderboard(leaderboard);
         ReportScore score = new ReportScore(
                 Player.of(row.tenant(), state.idOf(row), userOf(state)),
@@ -163,7 +168,7 @@ public record Scored(
     public Optional<Id128> entered(Leaderboards state) {
         return Optional.of(leaderboard)
                 .filter(any -> before.isNothing())
-                .map(state::leaderboard)
+                .flatMap(state::numbered)
                 .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)));
     }
 }

@@ -89,7 +89,7 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         return changes.stream()
                 .map(change -> LeaderboardDocuments.notice(
-                        player(change), committed.season(season), Optional.of(change.after())))
+                        player(change), committed.freed.ordinal(season, moment), Optional.of(change.after())))
                 .toList();
     }
 

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 
 /** The times at which seasons of leaderboards end. Used on the partition's loop. */
 public final class SeasonEnds implements RowFollower {
+    private static final int ENTRY_BYTES = 104;
+
     /** The maximum number of seasons closed per poll; the rest wait for the next poll. */
     private static final int COUNT_MAX = 1_000;
 
@@ -47,5 +49,10 @@ public final class SeasonEnds implements RowFollower {
                 .takeWhile(end -> deadlines.isDue(end.getKey().nanos()))
                 .<Command<Leaderboards>>map(Map.Entry::getValue)
                 .toList();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return (long) ends.size() * ENTRY_BYTES;
     }
 }

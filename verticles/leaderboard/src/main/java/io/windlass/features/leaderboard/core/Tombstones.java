@@ -25,7 +25,7 @@ public final class Tombstones implements RowFollower {
 
     @Override
     public void leaves(int row, long[] words, int at) {
-        if (isTombstone(words[at + Score.REACHED_AT])) {
+        if (Score.isTombstone(words[at + Score.REACHED_AT])) {
             rows.clear(row);
             count--;
         }
@@ -33,14 +33,10 @@ public final class Tombstones implements RowFollower {
 
     @Override
     public void enters(int row, long[] words, int at) {
-        if (isTombstone(words[at + Score.REACHED_AT])) {
+        if (Score.isTombstone(words[at + Score.REACHED_AT])) {
             rows.set(row);
             count++;
         }
-    }
-
-    private static boolean isTombstone(long reachedAt) {
-        return !Score.isRankedHere(reachedAt) && !Score.isRankedOutside(reachedAt);
     }
 
     /**

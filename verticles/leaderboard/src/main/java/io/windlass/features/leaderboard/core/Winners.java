@@ -60,6 +60,7 @@ public final class Winners {
     private final Leaderboards state;
     private final SortedRecords<Tally> byLeaderboard;
     private final SortedRecords<Tally> byOpening;
+    private final SortedRecords<Unsent> unsent;
     private final OutsideScan scan;
     private Podium scanned = Podium.EMPTY;
 
@@ -108,6 +109,7 @@ public final class Winners {
         this.tallies = Tally.ROWS.in(source);
         this.outbox = new WebhookOutbox<>(Unsent.ROWS.in(source));
         this.byLeaderboard = tallies.sortedBy(Tally::leaderboard);
+        this.unsent = Unsent.ROWS.in(source).sortedBy(Unsent::leaderboard);
         this.byOpening = tallies.sortedBy(tally -> tally.id.opening);
         this.scan = new OutsideScan(source.rows(Score.ROWS));
     }
@@ -125,6 +127,11 @@ public final class Winners {
     /** Whether the scores of a leaderboard must stay for a tally. Reads committed rows only. */
     boolean needs(Leaderboard row) {
         return !byLeaderboard.between(row.number(), row.number(), 1).isEmpty();
+    }
+
+    /** Whether a tally or a webhook will read the rows of a leaderboard. Reads committed rows only. */
+    boolean isAnnouncing(Leaderboard row) {
+        return needs(row) || !unsent.between(row.number(), row.number(), 1).isEmpty();
     }
 
     /** Reads committed rows only. */

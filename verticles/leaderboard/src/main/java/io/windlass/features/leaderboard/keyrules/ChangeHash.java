@@ -2,12 +2,15 @@ package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.HashField;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.rule.Moment;
@@ -69,6 +72,22 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
 
     private Id128 name() {
         return BoardKeys.name(tenant, key);
+    }
+
+    @Override
+    public Growth growth(Leaderboards state) {
+        Optional<Long> hash =
+                state.keys().find(name()).map(row -> row.contents().hash());
+        boolean areKnown = hash.isPresent()
+                && pairs.stream()
+                        .allMatch(
+                                one -> state.keys().field(hash.get(), one.field).isPresent());
+        return areKnown || isFreeing() ? Growth.CHANGE : Growth.NEW_ITEM;
+    }
+
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return Optional.of(BoardHolders.HASH.of(tenant, key));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.BoardRemoval;
+import io.windlass.features.leaderboard.core.DropEmptyKeys;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -45,7 +46,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
     /** Decides any command of leaderboards. The first score of an emptied one ends its old expiry. */
     static Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards state, Moment moment) {
-        Outcome<Leaderboards> outcome = command.decide(state, moment);
+        Outcome<Leaderboards> outcome = DropEmptyKeys.reopening(command, state, moment);
         if (state.keys().isEmpty()
                 || !(outcome instanceof Outcome.Logged<Leaderboards> logged)
                 || logged.answer().isPresent()

@@ -35,6 +35,7 @@ public final class Keyspace {
     private final GroupIndex<KeyRow> byExpiry;
     private final GroupIndex<HashField> fieldsByHash;
     private final SortedRecords<DeletedHash> oldestDeleted;
+    private final SortedRecords<KeyRow> byHash;
     private final KeyChanges changes = new KeyChanges();
     private final Optional<Keyspace> committed;
     private final RowOrder<KeyRow> hashOrder;
@@ -63,6 +64,7 @@ public final class Keyspace {
                 keys, row -> row.expiresAtMillis() == KeyRow.NEVER ? GroupIndex.NONE : 0, KeyRow::expiresAtMillis);
         fieldsByHash = new GroupIndex<>(fields, field -> field.id().hash(), HashField::order);
         oldestDeleted = deleted.sortedBy(DeletedHash::hash);
+        byHash = keys.sortedBy(row -> row.contents().hash(), KeyRow::isHash);
         keys.follow(changes);
         Keyspace indexed = committed.orElse(this);
         hashOrder = order(indexed.hashesByTenant, keys, source);
@@ -116,6 +118,11 @@ public final class Keyspace {
     public boolean hasLeaderboardExpired(Id128 name, Moment moment) {
         Optional<KeyRow> row = find(name);
         return row.isPresent() && !row.get().isHash() && row.get().hasExpired(moment);
+    }
+
+    /** The committed hash of a field, unless it is deleted. */
+    public Optional<KeyRow> ownerOf(HashField field) {
+        return byHash.between(field.id().hash(), field.id().hash(), 1).stream().findFirst();
     }
 
     public Optional<HashField> field(long hash, String name) {

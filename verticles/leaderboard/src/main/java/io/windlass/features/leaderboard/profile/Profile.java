@@ -23,6 +23,20 @@ public record Profile(String name, List<Text> metadata) implements Document {
         public static final Change NONE = new Change(Optional.empty(), Optional.empty());
 
         public static final Change NO_METADATA = new Change(Optional.empty(), Optional.of(List.of()));
+
+        private static final int STRING_BYTES = 56;
+
+        /** The memory of its texts. */
+        public int bytes() {
+            return name.map(Change::bytesOf).orElse(0)
+                    + metadata.orElse(List.of()).stream()
+                            .mapToInt(one -> bytesOf(one.name) + bytesOf(one.value))
+                            .sum();
+        }
+
+        private static int bytesOf(String text) {
+            return STRING_BYTES + Character.BYTES * text.length();
+        }
     }
 
     /** Writes the members that are not empty. */

@@ -51,9 +51,7 @@ public final class Profiles {
     /** The texts of a member of the leaderboard's season. */
     public Profile of(Leaderboard row, Id128 member) {
         Holder holder = new Holder(row.number(), row.nameKey(member));
-        return new Profile(
-                names.find(holder).map(PlayerName::name).orElse(""),
-                metadata.find(member).map(ScoreMetadata::texts).orElse(List.of()));
+        return new Profile(names.find(holder).map(PlayerName::name).orElse(""), metadataOf(member));
     }
 
     public void change(Leaderboard row, Player player, Profile.Change change) {
@@ -98,6 +96,10 @@ public final class Profiles {
         if (hasName(holder)) {
             names.remove(holder);
         }
+    }
+
+    public List<Profile.Text> metadataOf(Id128 member) {
+        return hasMetadata(member) ? metadata.find(member).orElseThrow().texts : List.of();
     }
 
     public boolean hasMetadata(Id128 member) {

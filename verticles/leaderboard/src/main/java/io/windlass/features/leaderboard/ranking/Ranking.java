@@ -60,7 +60,13 @@ public final class Ranking {
     public long growth() {
         long before = counted;
         counted = all.memoryBytes() + (levels.isPresent() ? levels.get().memoryBytes() : 0);
+        counted += rises.isPresent() ? RecentGains.BYTES : 0;
         return counted - before;
+    }
+
+    /** The sum of all results of {@link #growth}. */
+    long countedBytes() {
+        return counted;
     }
 
     /** The number of members, including externally ranked ones. */
@@ -156,15 +162,26 @@ public final class Ranking {
                         reader.read(place == from ? ranks.first(member) : ranks.next(member), member));
     }
 
+    /** Builds the tree of levels now, so that no request waits for it. */
+    public void prepareLevels() {
+        if (all.size() > 0) {
+            levels();
+        }
+    }
+
     private RankTree levels() {
         if (levels.isEmpty()) {
             RankTree firsts = new RankTree(order);
             int[] before = {-1};
+            long[] scoreBefore = {0};
             all.read(0, all.size(), (place, score, member) -> {
-                if (before[0] < 0 || !order.isLevel(before[0], member)) {
+                if (before[0] < 0
+                        || score != scoreBefore[0]
+                        || (order.hasSubScores && !order.isLevel(before[0], member))) {
                     firsts.add(score, member);
                 }
                 before[0] = member;
+                scoreBefore[0] = score;
             });
             levels = Optional.of(firsts);
         }

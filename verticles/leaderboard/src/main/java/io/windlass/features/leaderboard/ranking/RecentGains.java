@@ -11,6 +11,8 @@ public final class RecentGains {
     /** The capacity. A watcher that falls further behind may miss the overtaker. */
     private static final int KEPT = 256;
 
+    static final int BYTES = KEPT * (Integer.BYTES + Long.BYTES);
+
     private final int[] members = new int[KEPT];
     private final long[] before = new long[KEPT];
     private long count;

@@ -20,7 +20,6 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * The Redis commands that query keys of any type. An empty leaderboard does not count as a key,
@@ -108,8 +107,8 @@ final class KeyQuestions {
                     .filter(row -> row.tenant() == tenant)
                     .filter(row -> row.isHash() || new Members(state, state.find(row.name())).size() > 0)
                     .count();
-            long sets = LongStream.rangeClosed(1, state.count())
-                    .mapToObj(state::leaderboard)
+            long sets = state.index
+                    .from(1)
                     .filter(one -> one.tenant() == tenant && one.rules().isRankedHere() && !one.isDeleted())
                     .filter(one -> new Members(state, Optional.of(one)).size() > 0)
                     .count();

@@ -107,10 +107,10 @@ final class KeyScan implements Plan<Leaderboards> {
                         rows.size() < count ? 0 : rows.get(count - 1).namedAt() + 1);
             }
             List<String> ids = new ArrayList<>();
-            long number = Math.max(1, from);
-            long last = Math.min(state.count(), number + EXAMINED_MAX);
-            for (; number <= last && ids.size() < count; number++) {
+            long number = state.index.next(from);
+            for (int met = 0; number != 0 && met < EXAMINED_MAX && ids.size() < count; met++) {
                 Leaderboard row = state.leaderboard(number);
+                number = state.index.next(number + 1);
                 if (row.tenant() == tenant && !row.isDeleted() && row.rules().isRankedHere()) {
                     String id = state.idOf(row);
                     if (Members.of(state, BoardKeys.name(tenant, id), now).size() > 0) {
@@ -118,7 +118,7 @@ final class KeyScan implements Plan<Leaderboards> {
                     }
                 }
             }
-            return batch(ids, number > state.count() ? 0 : number);
+            return batch(ids, number);
         }
 
         private Batch batch(List<String> ids, long next) {

@@ -41,8 +41,6 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
 
-    private static final Answer TOO_MANY =
-            RedisArguments.refusal("the command reads at most " + MEMBERS_MAX + " members of its sources");
     private static final Answer MORE_THAN_SCORES =
             RedisArguments.refusal("members have names, metadata or sub-scores, which RENAME cannot move:"
                     + " ZUNIONSTORE copies the scores alone");
@@ -67,8 +65,12 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
     }
 
     /** The step that reserves memory for the members that a plan will read, or refuses them. */
-    static Step<Leaderboards, Answer> reserve(long members) {
-        return members > MEMBERS_MAX ? Plan.done(TOO_MANY) : Plan.reserve(members * MEMBER_BYTES);
+    static Step<Leaderboards, Answer> reserve(long members, int limit) {
+        return members > limit ? Plan.done(tooMany(limit)) : Plan.reserve(members * MEMBER_BYTES);
+    }
+
+    private static Answer tooMany(int limit) {
+        return RedisArguments.refusal("the command reads at most " + limit + " members of its sources");
     }
 
     /**
@@ -88,7 +90,7 @@ record KeyState(String type, long expiresAtMillis, int size, boolean isUnowned, 
                 return new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
             }
             if (limit != NO_MEMBERS && members.size() > limit) {
-                return new Finding.Found<>(TOO_MANY);
+                return new Finding.Found<>(tooMany(limit));
             }
             List<LeaderboardView.Entry> entries = limit == NO_MEMBERS ? List.of() : members.read(0, members.size());
             if (isMove && entries.stream().anyMatch(one -> members.hasMoreThanScore(name, one))) {

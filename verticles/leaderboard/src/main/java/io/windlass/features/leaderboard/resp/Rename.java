@@ -43,7 +43,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
                     isNewOnly ? to.submit(rename) : to.submit(rename).then(this::done);
             return target.isHash() ? step : to.delete(target).then(() -> step);
         }
-        return KeyState.reserve(source.size())
+        return KeyState.reserve(source.size(), KeyState.MEMBERS_MAX)
                 .then(from::watch)
                 .then(watched -> from.readToMove().then(all -> move(all, watched)));
     }

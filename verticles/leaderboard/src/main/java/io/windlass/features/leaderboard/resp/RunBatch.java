@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.core.BoardHolders;
 import io.windlass.features.leaderboard.core.Drafts;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
@@ -7,6 +8,10 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Served;
 import io.windlass.kernel.record.Message;
@@ -15,8 +20,11 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Rehearsal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Runs Redis commands of one partition as one step. It logs the events of the single commands, so readers of the log
@@ -30,8 +38,8 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
             "one step reads and writes at most " + Drafts.ROWS_MAX + " members and fields: send it in parts");
 
     private static final Set<String> OPENING = Set.of("HSET", "HMSET", "HSETNX", "HINCRBY");
-    private static final Set<String> GROWING =
-            Set.of("ZADD", "ZINCRBY", "ZUNIONSTORE", "ZINTERSTORE", "RENAME", "RENAMENX");
+    private static final Set<String> GROWING = Set.of("ZADD", "ZINCRBY", "ZUNIONSTORE", "ZINTERSTORE");
+    private static final Set<String> MOVING = Set.of("RENAME", "RENAMENX");
     private static final int WORD_BYTES = 16;
     private static final String AUDITED = "audited";
 
@@ -42,7 +50,9 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
 
     @Override
     public boolean isFreeing() {
-        return !isOpening() && batch.lines().stream().noneMatch(line -> GROWING.contains(line.name()));
+        return !isOpening()
+                && batch.lines().stream()
+                        .noneMatch(line -> GROWING.contains(line.name()) || MOVING.contains(line.name()));
     }
 
     @Override
@@ -57,6 +67,39 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
                         .flatMap(line -> line.arguments().stream())
                         .mapToInt(word -> WORD_BYTES + word.length())
                         .sum();
+    }
+
+    @Override
+    public Growth growth(Leaderboards state) {
+        return adding(state).findAny().isPresent() ? Growth.NEW_ITEM : Growth.CHANGE;
+    }
+
+    /** Of the keys that get new members or fields, the one that has most. */
+    @Override
+    public Optional<Holder> holder(Leaderboards state) {
+        return adding(state)
+                .map(line -> (OPENING.contains(line.name()) ? BoardHolders.HASH : BoardHolders.LEADERBOARD)
+                        .of(
+                                batch.tenant(),
+                                CommandParts.command(line).keys(line.arguments()).stream()
+                                        .findFirst()
+                                        .orElse("")))
+                .max(Comparator.comparingLong(one -> BoardHolders.items(state, one)))
+                .or(() -> Optional.of(Holder.of(batch.tenant())));
+    }
+
+    private Stream<RespBatch.Line> adding(Leaderboards state) {
+        return batch.lines().stream()
+                .filter(line -> OPENING.contains(line.name()) || GROWING.contains(line.name()))
+                .filter(line -> CommandParts.command(line).parts(line.arguments()).stream()
+                        .anyMatch(part -> adds(state, CommandParts.command(line).read(batch.tenant(), part))));
+    }
+
+    /** A plan, such as a union, may always add members. */
+    private static boolean adds(Leaderboards state, Read<Verb.Demand<Leaderboards>> read) {
+        return read instanceof Read.Good<Verb.Demand<Leaderboards>> good
+                && (!(good.value() instanceof Verb.Intent<Leaderboards> intent)
+                        || intent.command().growth(state) == Growth.NEW_ITEM);
     }
 
     @Override

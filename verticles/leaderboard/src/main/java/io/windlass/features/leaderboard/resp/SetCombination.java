@@ -32,6 +32,9 @@ final class SetCombination implements Plan<Leaderboards> {
 
     private static final int SOURCES_MAX = 1_000;
 
+    /** The members that it reads if all keys share a partition, and so no message carries them. */
+    private static final int LOCAL_MEMBERS_MAX = 300_000;
+
     private final KeySteps destination;
     private final boolean isIntersection;
     private final List<KeySteps> sources = new ArrayList<>();
@@ -39,7 +42,7 @@ final class SetCombination implements Plan<Leaderboards> {
     private final Map<String, Total> totals = new LinkedHashMap<>();
     private final List<WatchedKey> watches = new ArrayList<>();
     private BinaryOperator<BigDecimal> aggregate = BigDecimal::add;
-    private int left = KeyState.MEMBERS_MAX;
+    private int left;
 
     /** The score of a member so far, and the number of sources that have it. */
     private record Total(BigDecimal score, int sources) {}
@@ -101,6 +104,8 @@ final class SetCombination implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
+        left = partitions == 1 ? LOCAL_MEMBERS_MAX : KeyState.MEMBERS_MAX;
+
         // A destination that is a source too must not lose the scores that arrive meanwhile.
         return Plan.each(sources.contains(destination) ? List.of(destination) : List.<KeySteps>of(), KeySteps::watch)
                 .map(watches::addAll)
@@ -124,7 +129,7 @@ final class SetCombination implements Plan<Leaderboards> {
             Collections.swap(weights, 0, smallest);
             members = (long) sizes.get(smallest) * Math.max(1, sources.size() - 1);
         }
-        return KeyState.reserve(members);
+        return KeyState.reserve(members, left);
     }
 
     private Step<Leaderboards, Answer> read(int index) {

@@ -6,7 +6,6 @@ import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.score.Held;
-import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordEvent;
@@ -44,19 +43,25 @@ public record RevokeScores(Player player, @Width(4) long season, long from, Stri
         if (leaderboard.get().revokedAt() != revokedAt) {
             return Outcome.refused(LeaderboardRejection.REVOKED_MEANWHILE);
         }
-        Optional<Held> now = state.score(member()).map(Score::held);
+        Leaderboard board = leaderboard.get().in(season, Leaderboard.NEVER);
+        Optional<Held> now = state.past.held(board, player);
         if (now.isEmpty()) {
             return Outcome.refused(LeaderboardRejection.USER_NOT_RANKED);
         }
         return now.get().since() < from
                 ? Outcome.answered(
                         ScoresRevoked.nothing(player.user(), now.get().points()))
-                : state.winners()
-                        .correcting(
-                                season,
-                                new ScoresRevoked(
-                                        leaderboard.get().number(), now.get().points(), this),
-                                new LateRevocationNoted(this));
+                : state.past.restoring(
+                        board,
+                        player,
+                        state.winners()
+                                .correcting(
+                                        season,
+                                        new ScoresRevoked(
+                                                leaderboard.get().number(),
+                                                now.get().points(),
+                                                this),
+                                        new LateRevocationNoted(this)));
     }
 
     @Override

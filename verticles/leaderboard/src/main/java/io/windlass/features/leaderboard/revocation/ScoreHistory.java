@@ -83,6 +83,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
             return new Finding.Logged<>(
                     held.since(),
                     (state, event, moment) -> {
+                        long ordinal = state.freed.ordinal(row.season(), moment);
                         if (passed >= cursor.offset()) {
                             entries.add(new Report(
                                     held.points().first(),
@@ -94,7 +95,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
                         if (entries.size() < limit || before.isNothing()) {
                             return read(row, before, passed + 1, entries);
                         }
-                        long ordinal = state.season(row.season()).ordinal();
+
                         String next = usesOffsets
                                 ? Long.toString(passed + 1)
                                 : NumberKey.text(List.of(ordinal, held.since()));
@@ -141,8 +142,9 @@ public final class ScoreHistory implements Question<Leaderboards> {
                 player.leaderboardName(),
                 season,
                 row -> committed
-                        .score(row, player)
-                        .map(score -> follow.apply(row, score.held()))
+                        .past
+                        .held(row, player)
+                        .map(held -> follow.apply(row, held))
                         .orElse(new Finding.Found<>(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED))));
     }
 

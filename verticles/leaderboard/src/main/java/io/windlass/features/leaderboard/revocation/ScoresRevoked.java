@@ -53,7 +53,8 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
 
-        return List.of(LeaderboardDocuments.notice(cause.player(), committed.season(cause.season()), restored()));
+        return List.of(LeaderboardDocuments.notice(
+                cause.player(), committed.freed.ordinal(cause.season(), moment), restored()));
     }
 
     /** This event as an entry in the list of revocations. */
@@ -63,7 +64,7 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
                 restored().map(Points::first),
                 restored().map(Points::second),
                 lost.first(),
-                state.season(cause.season()).ordinal(),
+                state.freed.ordinal(cause.season(), moment),
                 state.forks.ancestry(moment.partition()).partitionAt(cause.from()) + ":" + cause.from(),
                 cause.reason(),
                 moment.position(),

@@ -38,7 +38,7 @@ public record Score(
     public static final int REACHED_AT = 4;
     public static final int OWNERS = 5;
 
-    /** The maximum number of seasons per partition, over all leaderboards. */
+    /** The maximum number of seasons that a partition has at a time, over all leaderboards. */
     public static final long SEASONS_MAX = (1 << 24) - 1;
 
     private static final long NEVER = 0;
@@ -64,6 +64,11 @@ public record Score(
      */
     public static long merit(long score, long reachedAt) {
         return score ^ (reachedAt << 1 >> 63);
+    }
+
+    /** Whether the stored word {@code reachedAt} marks a member that was removed. */
+    public static boolean isTombstone(long reachedAt) {
+        return !isRankedHere(reachedAt) && !isRankedOutside(reachedAt);
     }
 
     /** Whether the member has a score. */

@@ -7,6 +7,8 @@ import java.util.TreeMap;
 
 /** Indexes closed seasons by the sequence of their last change. Used on the partition's loop. */
 public final class ClosedSeasons implements RowFollower {
+    private static final int ENTRY_BYTES = 104;
+
     private final TreeMap<Long, ClosedSeason> byChange = new TreeMap<>();
 
     @Override
@@ -23,5 +25,10 @@ public final class ClosedSeasons implements RowFollower {
     /** Returns the first season whose last change is later than {@code sequence}. */
     public Optional<ClosedSeason> changedAfter(long sequence) {
         return Optional.ofNullable(byChange.higherEntry(sequence)).map(Map.Entry::getValue);
+    }
+
+    @Override
+    public long memoryBytes() {
+        return (long) byChange.size() * ENTRY_BYTES;
     }
 }

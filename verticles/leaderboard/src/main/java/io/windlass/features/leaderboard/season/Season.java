@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.season;
 
-import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowType;
 
 /**
@@ -19,7 +18,12 @@ import io.windlass.kernel.table.RowType;
 public record Season(long number, int ordinal, int before, long beganAtNanos, long endedAtNanos) {
     public static final RowType<Season> ROWS = new Layout();
 
-    private static final class Layout implements NumberedRowType<Season> {
+    private static final class Layout implements RowType<Season> {
+        @Override
+        public int keyWords() {
+            return 1;
+        }
+
         @Override
         public String name() {
             return "leaderboard-seasons";

@@ -29,6 +29,7 @@ public final class FinalStandings implements FinalFile {
     private final Leaderboards state;
     private final ClosedSeason closed;
     private final Leaderboard leaderboard;
+    private final String subject;
 
     /** The index of the next entry, or -1 until the header line is written. */
     private int place = -1;
@@ -37,6 +38,7 @@ public final class FinalStandings implements FinalFile {
         this.state = state;
         this.closed = closed;
         this.leaderboard = state.leaderboard(closed.leaderboard()).in(closed.season(), Leaderboard.NEVER);
+        this.subject = fileName();
     }
 
     @Override
@@ -44,9 +46,13 @@ public final class FinalStandings implements FinalFile {
         return closed.changedAt();
     }
 
-    /** The season number makes the file name unique within the partition. */
     @Override
     public String subject() {
+        return subject;
+    }
+
+    /** The season number makes the file name unique within the partition. */
+    private String fileName() {
         String id = NO_FILE_NAME.matcher(state.idOf(leaderboard)).replaceAll("_");
         String start = id.substring(0, Math.min(id.length(), ID_CHARS_MAX));
         int ordinal = state.season(closed.season()).ordinal();
@@ -55,7 +61,7 @@ public final class FinalStandings implements FinalFile {
 
     @Override
     public long bytes() {
-        return HEAD.length() + (long) state.view().size(leaderboard) * LINE_BYTES;
+        return HEAD.length() + (long) state.standings(leaderboard).size(leaderboard) * LINE_BYTES;
     }
 
     @Override
@@ -64,8 +70,11 @@ public final class FinalStandings implements FinalFile {
             place = 0;
             return HEAD;
         }
+        if (state.numbered(leaderboard.number()).isEmpty()) {
+            return "";
+        }
         StringBuilder lines = new StringBuilder();
-        for (Entry entry : state.view().read(leaderboard, place, LINES)) {
+        for (Entry entry : state.standings(leaderboard).read(leaderboard, place, LINES)) {
             lines.append(entry.rank()).append('\t').append(entry.user()).append('\t');
             lines.append(entry.points().first()).append('\t');
             lines.append(entry.points().second()).append('\n');

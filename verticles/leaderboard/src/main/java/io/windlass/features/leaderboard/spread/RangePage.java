@@ -40,16 +40,21 @@ final class RangePage {
         this.header = header;
     }
 
-    static Step<Leaderboards, RangePage> read(SpreadQuery query, NumberKey cursor, int limit) {
+    /** Empty once a partition has archived the season, whose pages are then read as with a hash. */
+    static Step<Leaderboards, Optional<RangePage>> read(SpreadQuery query, NumberKey cursor, int limit) {
         return query.read(Route.at(0), new SpreadReaders.ReadCopies(cursor, limit))
                 .then(first -> {
                     Header own = first.slice().header();
                     return new RangePage(query, cursor, limit, new Header(own.id(), own.season(), first.total()))
-                            .add(first.slice(), 1);
+                            .add(first, 1);
                 });
     }
 
-    private Step<Leaderboards, RangePage> add(SpreadReaders.Slice slice, int next) {
+    private Step<Leaderboards, Optional<RangePage>> add(SpreadReaders.RangeSlice range, int next) {
+        if (range.total() == SpreadReaders.RangeSlice.ARCHIVED) {
+            return Plan.done(Optional.empty());
+        }
+        SpreadReaders.Slice slice = range.slice();
         if (slice.isOutdated()) {
             return Plan.refuse(RankPages.OUTDATED);
         }
@@ -65,9 +70,9 @@ final class RangePage {
         }
         passed += slice.header().total();
         return entries.size() == limit || next == query.partitions()
-                ? Plan.done(this)
+                ? Plan.done(Optional.of(this))
                 : query.read(Route.at(next), new SpreadReaders.ReadCopies(cursor, limit))
-                        .then(range -> add(range.slice(), next + 1));
+                        .then(lower -> add(lower, next + 1));
     }
 
     SpreadReaders.Best best() {

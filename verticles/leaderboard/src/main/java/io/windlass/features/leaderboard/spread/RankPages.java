@@ -48,11 +48,18 @@ public final class RankPages {
             return cursor.offset();
         }
         List<Long> last = cursor.numbers().subList(1, cursor.numbers().size());
+        // The cursors of ranges that 0.4.0 made have another last number, which breaks no tie.
+        int compared = board.isRanged() || board.isTwin() ? TIE + 1 : TIE + 2;
         int low = 0;
-        int high = state.view().size(board);
+        int high = state.standings(board).size(board);
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (ORDER.compare(state.view().sortKey(board, partition, middle), last) <= 0) {
+            if (ORDER.compare(
+                            state.standings(board)
+                                    .sortKey(board, partition, middle)
+                                    .subList(0, compared),
+                            last)
+                    <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -29,9 +29,17 @@ record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
     private static final Answer OPENING =
             new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened");
 
+    private static final Answer DIVIDING =
+            new Unavailable(Unavailable.Reason.STARTING, "a past season is being divided after a split: retry later");
+
     /** Reads the part of a leaderboard that one partition has; a record of plain data. */
     public interface Reader<R> {
         R read(Leaderboards state, Leaderboard there);
+
+        /** Whether it needs the ranks of a season that a split has yet to divide. */
+        default boolean isDividing(Leaderboards state, Leaderboard there) {
+            return state.past.isDividing(there.season());
+        }
     }
 
     /** Reads each partition with the reader for its index. */
@@ -53,6 +61,9 @@ record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
                 return new Finding.Found<>(OPENING);
             }
             Optional<Leaderboard> there = state.inSeason(newest.get(), season);
+            if (there.isPresent() && reader.isDividing(state, there.get())) {
+                return new Finding.Found<>(DIVIDING);
+            }
             return there.isPresent()
                     ? Lookup.done(found, reader.read(state, there.get()))
                     : new Finding.Found<>(Answer.rejected(LeaderboardRejection.SEASON_NOT_FOUND));

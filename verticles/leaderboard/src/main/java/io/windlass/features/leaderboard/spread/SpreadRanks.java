@@ -53,12 +53,16 @@ public final class SpreadRanks {
         var cursor = LeaderboardFields.cursor(request);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         if (SpreadNames.isRanged(request) && !LeaderboardFields.usesOffsets(request)) {
-            return RangePage.read(query, cursor, limit).map(page -> page.document(request));
+            return RangePage.read(query, cursor, limit)
+                    .then(page ->
+                            page.isPresent() ? Plan.done(page.get().document(request)) : pageOfAll(cursor, limit));
         }
-        return LeaderboardFields.usesOffsets(request)
-                ? atOffset(cursor.offset(), limit)
-                : query.readAll(partition -> new SpreadReaders.ReadSlice(partition, cursor, limit))
-                        .then(slices -> page(slices, limit));
+        return LeaderboardFields.usesOffsets(request) ? atOffset(cursor.offset(), limit) : pageOfAll(cursor, limit);
+    }
+
+    private Step<Leaderboards, Document> pageOfAll(NumberKey cursor, int limit) {
+        return query.readAll(partition -> new SpreadReaders.ReadSlice(partition, cursor, limit))
+                .then(slices -> page(slices, limit));
     }
 
     private Step<Leaderboards, Document> page(List<SpreadReaders.Slice> slices, int limit) {
@@ -130,23 +134,25 @@ public final class SpreadRanks {
     /** Each partition closes its seasons independently, so their end times differ slightly. */
     public Step<Leaderboards, Document> seasons() {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        return query.read(Route.at(0), new SpreadReaders.CountSeasons(List.of(), limit))
+        return query.read(Route.at(0), new SpreadReaders.CountSeasons(List.of(), limit + 1))
                 .then(lowest -> query.readAll(partition -> new SpreadReaders.CountSeasons(lowest.seasons(), limit)))
                 .map(parts -> {
                     List<Season> seasons = parts.get(0).seasons();
-                    int newest = seasons.get(0).ordinal();
+
                     return BoardAnswers.Seasons.of(
                             request.get(LeaderboardFields.ID),
                             seasons,
+                            limit,
                             season -> parts.stream()
-                                    .mapToInt(part -> part.sizes().get(newest - season.ordinal()))
+                                    .mapToInt(part -> part.sizes().get(seasons.indexOf(season)))
                                     .sum());
                 });
     }
 
     private Step<Leaderboards, SpreadReaders.Best> best(int limit) {
         return SpreadNames.isRanged(request)
-                ? RangePage.read(query, NumberKey.FIRST, limit).map(RangePage::best)
+                ? RangePage.read(query, NumberKey.FIRST, limit)
+                        .then(page -> page.isPresent() ? Plan.done(page.get().best()) : bestOfAll(limit))
                 : bestOfAll(limit);
     }
 

@@ -3,14 +3,15 @@ package io.windlass.features.leaderboard.spread;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
-import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.Standings;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class SpreadReaders {
     record ReadBest(int limit) implements Reader<Best> {
         @Override
         public Best read(Leaderboards state, Leaderboard there) {
-            return new Best(Header.of(state, there), state.view().read(there, 0, limit));
+            return new Best(Header.of(state, there), state.standings(there).read(there, 0, limit));
         }
     }
 
@@ -43,14 +44,16 @@ final class SpreadReaders {
     record FindPlayer(int partition, Player player) implements Reader<Sought> {
         @Override
         public Sought read(Leaderboards state, Leaderboard there) {
-            OptionalInt at = state.view().place(there, there.member(player));
+            OptionalInt at = state.standings(there).place(there, there.member(player));
             return new Sought(
-                    state.view().size(there),
+                    state.standings(there).size(there),
                     at.isEmpty()
                             ? Optional.empty()
                             : Optional.of(new Place(
                                     partition,
-                                    state.view().read(there, at.getAsInt(), 1).get(0),
+                                    state.standings(there)
+                                            .read(there, at.getAsInt(), 1)
+                                            .get(0),
                                     player)));
         }
     }
@@ -61,7 +64,7 @@ final class SpreadReaders {
     record ReadAround(int partition, Place place, int each) implements Reader<Around> {
         @Override
         public Around read(Leaderboards state, Leaderboard there) {
-            LeaderboardView view = state.view();
+            Standings view = state.standings(there);
 
             int own = view.place(there, there.member(place.player())).orElse(-1);
             int ahead = view.ahead(there, place.entry().points(), partition < place.partition());
@@ -74,7 +77,8 @@ final class SpreadReaders {
     record ReadAmong(List<Player> players) implements Reader<List<Entry>> {
         @Override
         public List<Entry> read(Leaderboards state, Leaderboard there) {
-            return state.view().among(there, players.stream().map(there::member).toList());
+            return state.standings(there)
+                    .among(there, players.stream().map(there::member).toList());
         }
     }
 
@@ -84,13 +88,18 @@ final class SpreadReaders {
     /** Counts in the {@code known} seasons; without any, in the newest {@code limit}. */
     record CountSeasons(List<Season> known, int limit) implements Reader<Sizes> {
         @Override
+        public boolean isDividing(Leaderboards state, Leaderboard there) {
+            return state.seasons(there, limit).stream().anyMatch(season -> state.past.isDividing(season.number()));
+        }
+
+        @Override
         public Sizes read(Leaderboards state, Leaderboard there) {
             List<Season> seasons = known.isEmpty() ? state.seasons(there, limit) : known;
             return new Sizes(
                     seasons,
                     seasons.stream()
                             .map(season -> state.inSeason(there, season.ordinal())
-                                    .map(state.view()::size)
+                                    .map(then -> state.standings(then).size(then))
                                     .orElse(0))
                             .toList());
         }
@@ -115,8 +124,8 @@ final class SpreadReaders {
             int tie = state.forks.generation() * Lineage.PARTITIONS_MAX + partition;
             int from = RankPages.start(state, there, tie, cursor);
             List<Keyed> members = new ArrayList<>();
-            for (Entry entry : state.view().read(there, from, limit)) {
-                members.add(new Keyed(state.view().sortKey(there, tie, from + members.size()), entry));
+            for (Entry entry : state.standings(there).read(there, from, limit)) {
+                members.add(new Keyed(state.standings(there).sortKey(there, tie, from + members.size()), entry));
             }
             return new Slice(Header.of(state, there), from, members);
         }
@@ -126,21 +135,23 @@ final class SpreadReaders {
     record CountAhead(List<Points> points) implements Reader<List<Integer>> {
         @Override
         public List<Integer> read(Leaderboards state, Leaderboard there) {
-            return points.stream()
-                    .map(one -> state.view().ahead(there, one, false))
-                    .toList();
+            Standings ranks = state.standings(there);
+            return RowNotFetchedException.readEach(points, one -> ranks.ahead(there, one, false));
         }
     }
 
     /** A slice of the copies in one range, and the {@code total} of all ranges if it is the best. */
-    record RangeSlice(int total, Slice slice) {}
+    record RangeSlice(int total, Slice slice) {
+        /** The total of an archived season, which has no copies. */
+        static final int ARCHIVED = -1;
+    }
 
     record ReadCopies(NumberKey cursor, int limit) implements Reader<RangeSlice> {
         @Override
         public RangeSlice read(Leaderboards state, Leaderboard there) {
             // The leaderboard may have been replaced by one without ranges.
             return new RangeSlice(
-                    state.ranges.total(there),
+                    state.past.isArchived(there.season()) ? RangeSlice.ARCHIVED : state.ranges.total(there),
                     new ReadSlice(0, cursor, limit).read(state, there.isRanged() ? there.twin() : there));
         }
     }

@@ -160,10 +160,10 @@ class KeyspaceTest {
         assertTrue(command("HSET").read(0, List.of("h", "a", longest + "x")) instanceof Read.Bad);
         assertTrue(send("HMGET h" + " a".repeat(513)).contains("use HSCAN"));
         send("ZADD z " + words(1_000, i -> i + " u" + i));
-        assertEquals(count(1_000), send("ZUNIONSTORE u 100" + " z".repeat(100)));
-        assertTrue(send("ZUNIONSTORE u 101" + " z".repeat(101)).contains("at most 100000"));
+        assertEquals(count(1_000), send("ZUNIONSTORE u 300" + " z".repeat(300)));
+        assertTrue(send("ZUNIONSTORE u 301" + " z".repeat(301)).contains("at most 300000"));
         assertTrue(send("ZUNIONSTORE u 1 z WEIGHTS 0.5").contains("not a 64-bit integer"));
-        assertEquals("DONE {\"score\":300}", send("ZSCORE u u3"));
+        assertEquals("DONE {\"score\":900}", send("ZSCORE u u3"));
     }
 
     /** Returns the elements of a whole scan, and calls {@code between} after each page. */
