@@ -80,6 +80,17 @@ public final class PastSeasons {
                 .flatMap(season -> archive.score(season, board.member(player)));
     }
 
+    /** Searches all seasons of a leaderboard, for the events of formats 1 and 2 that name neither user nor season. */
+    Optional<ArchivedScore> archived(long leaderboard, Id128 member) {
+        List<Season> all = state.numbered(leaderboard)
+                .map(row -> state.seasons(row, Integer.MAX_VALUE))
+                .orElse(List.of());
+        return all.stream()
+                .flatMap(season -> archive.find(season.number()).stream())
+                .flatMap(season -> archive.score(season, member).stream())
+                .findFirst();
+    }
+
     /** Events change only rows in memory, so an outcome that changes an archived score restores it first. */
     public Outcome<Leaderboards> restoring(Leaderboard board, Player player, Outcome<Leaderboards> change) {
         return change instanceof Outcome.Logged<Leaderboards> logged

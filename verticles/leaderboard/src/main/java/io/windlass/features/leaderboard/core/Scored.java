@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.archive.ArchivedScore;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
@@ -89,9 +90,16 @@ public record Scored(
 
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
-        String name = userOf(committed);
+        String known = userOf(committed);
+        String name = known.isEmpty()
+                ? committed
+                        .past
+                        .archived(leaderboard, member)
+                        .map(ArchivedScore::user)
+                        .orElse("")
+                : known;
         if (name.isEmpty()) {
-            // An event without its user, whose member has left memory since.
+            // An event without its user, whose member has been purged since.
             return List.of();
         }
         FreedRows.BoardName board = committed.freed.board(leaderboard, moment);
@@ -108,7 +116,14 @@ public record Scored(
                         .numbered(leaderboard)
                         .filter(row -> !row.isDeleted())
                         .isPresent()
-                && committed.score(member).map(Score::held).equals(Optional.of(new Held(after, moment.sequence())));
+                && committed
+                        .score(member)
+                        .map(Score::held)
+                        .or(() -> committed
+                                .past
+                                .archived(leaderboard, member)
+                                .map(score -> score.key().held()))
+                        .equals(Optional.of(new Held(after, moment.sequence())));
         return isPresent ? notices(committed, moment) : List.of();
     }
 

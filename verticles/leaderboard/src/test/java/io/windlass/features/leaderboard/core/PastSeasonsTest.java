@@ -6,13 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.SplitRuns;
+import io.windlass.kernel.rule.Moment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +152,29 @@ class PastSeasonsTest {
         both("DELETE", USER, "user", "u1", "season", "1");
         both("GET", "/seasons");
         compareExports();
+    }
+
+    @Test
+    void anEventOfFormat2FindsItsUserInTheArchive() {
+        archived = BoardGroup.of(1);
+        archived.open();
+        archived.call("POST", "/scores", "user", "ann", "score", 1L);
+        archived.call("POST", SEASON + "/end", "season", "1");
+        archived.settle();
+        Scored old = new Scored(
+                1,
+                Leaderboard.member(Player.of(0, "race", "ann").member(), 1),
+                Optional.empty(),
+                new ScoreReport(false, 1, Optional.empty()),
+                Held.NOTHING,
+                new Points(1, 0),
+                Optional.empty());
+
+        assertEquals(
+                "race/ann",
+                old.noticesAfterHeir(archived.states().get(0), new Moment(1, 2, 0))
+                        .get(0)
+                        .key());
     }
 
     private void play(String partition, String tie, String order) {
