@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.ranking.BySecondPoints;
 import io.windlass.features.leaderboard.ranking.RankCount;
 import io.windlass.features.leaderboard.ranking.Ranking;
 import io.windlass.features.leaderboard.ranking.Rankings;

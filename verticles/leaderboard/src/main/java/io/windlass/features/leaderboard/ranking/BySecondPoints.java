@@ -1,11 +1,11 @@
-package io.windlass.features.leaderboard.core;
+package io.windlass.features.leaderboard.ranking;
 
 import io.windlass.base.collect.RankTree;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.table.Rows;
 
 /** Breaks ties by the better sub-score, the earlier event, then the user reference, which no purge changes. */
-record BySecondPoints(Rows<Score> scores) implements RankTree.Order {
+public record BySecondPoints(Rows<Score> scores) implements RankTree.Order {
     @Override
     public boolean isBefore(int member, int other) {
         long second = scores.wordAt(member, Score.SECOND);
