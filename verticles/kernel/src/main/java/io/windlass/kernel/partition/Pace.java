@@ -27,7 +27,7 @@ final class Pace extends DelegatingListener {
         this.upkeep = upkeep;
         this.fetching = fetching;
         this.observer = observer;
-        upkeep.archivist().whenEnded(this::goOn);
+        upkeep.whenFreed(this::goOn);
     }
 
     @Override
@@ -44,7 +44,7 @@ final class Pace extends DelegatingListener {
         }
     }
 
-    /** Resumes after writing an archive file has succeeded or failed. */
+    /** Resumes after writing an archive file has succeeded or failed, or after a wait for cuts. */
     private void goOn() {
         partition.tick();
         while (!waiting.isEmpty() && upkeep.hasRoom(fetching::leaveAll)) {

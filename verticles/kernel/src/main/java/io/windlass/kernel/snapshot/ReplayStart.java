@@ -67,7 +67,7 @@ public final class ReplayStart {
 
     private static Loaded load(SnapshotFiles files, Manifest manifest, Tables tables) throws IOException {
         tables.ageing().begin(manifest.holdings(), table -> Filters.NONE);
-        files.fill(tables, manifest);
+        files.fill(tables, manifest, () -> {});
         return Loaded.of(manifest);
     }
 }

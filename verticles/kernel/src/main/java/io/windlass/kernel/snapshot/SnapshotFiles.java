@@ -63,7 +63,7 @@ class SnapshotFiles {
     }
 
     /** Loads a snapshot's rows into {@code tables} and verifies the digest. */
-    void fill(Tables tables, Manifest manifest) throws IOException {
+    void fill(Tables tables, Manifest manifest, Runnable afterPart) throws IOException {
         Map<String, Integer> rows = new HashMap<>();
         manifest.parts().stream()
                 .filter(part -> part.words() > 0)
@@ -72,6 +72,7 @@ class SnapshotFiles {
         int number = 0;
         for (Manifest.Part part : manifest.parts()) {
             tables.load(part.table(), part.words(), part(manifest, number++));
+            afterPart.run();
         }
         Manifest.require(tables.digest() == manifest.digest(), "its rows have another digest");
     }

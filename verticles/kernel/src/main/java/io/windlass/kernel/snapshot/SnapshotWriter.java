@@ -101,7 +101,7 @@ public final class SnapshotWriter {
     }
 
     private void prepare() throws IOException {
-        parts = subject.cut().parts();
+        parts = subject.cut().drain();
         long bytes = parts.stream().mapToLong(CutPart::bytes).sum();
         if (!files.hasRoom(bytes)) {
             throw new IOException("no space for a snapshot of " + bytes + " bytes");

@@ -79,15 +79,16 @@ public final class Snapshots {
     /**
      * Fills empty tables with the newest valid snapshot.
      *
+     * @param afterPart runs each time that the tables have grown
      * @return what was loaded, or empty if the tables are still empty
      * @throws DamagedLogException if there is none and the log alone is incomplete
      */
-    public Optional<Loaded> load(Tables tables, Warnings warnings) throws IOException {
+    public Optional<Loaded> load(Tables tables, Runnable afterPart, Warnings warnings) throws IOException {
         List<String> problems = new ArrayList<>();
         for (long sequence : files.sequences()) {
             try {
                 Manifest manifest = files.manifest(sequence);
-                load(manifest, sequence, tables);
+                load(manifest, sequence, tables, afterPart);
                 archive.keepOnly(named());
                 return Optional.of(Loaded.of(manifest));
             } catch (IOException | RuntimeException e) {
@@ -233,10 +234,10 @@ public final class Snapshots {
         return named;
     }
 
-    private void load(Manifest manifest, long sequence, Tables tables) throws IOException {
+    private void load(Manifest manifest, long sequence, Tables tables, Runnable afterPart) throws IOException {
         manifest.mustBe(partition, sequence);
         begin(manifest, tables);
-        files.fill(tables, manifest);
+        files.fill(tables, manifest, afterPart);
         tables.settled();
     }
 

@@ -14,9 +14,6 @@ final class ByteRooms {
     /** The smallest block that can be marked as free. */
     static final int SIZE_MIN = 3;
 
-    /** A generous estimate of the memory of one free block in both sets, in bytes. */
-    private static final int MEMORY_EACH = 130;
-
     private static final int POSITION_BITS = 40;
     private static final long POSITION_MASK = (1L << POSITION_BITS) - 1;
 
@@ -30,7 +27,6 @@ final class ByteRooms {
 
     private long end;
     private long blocks;
-    private long freeBytes;
 
     /** The high-water mark: the offset after the last byte ever allocated. */
     long end() {
@@ -89,18 +85,12 @@ final class ByteRooms {
     void clear() {
         byPosition.clear();
         blocks = 0;
-        freeBytes = 0;
         bySize.clear();
         end = 0;
     }
 
-    /** The size of all free blocks. */
-    long freeBytes() {
-        return freeBytes;
-    }
-
     long memoryBytes() {
-        return blocks * MEMORY_EACH;
+        return byPosition.memoryBytes() + bySize.memoryBytes();
     }
 
     /**
@@ -121,7 +111,6 @@ final class ByteRooms {
     private void add(long from, long to) {
         if (from < to) {
             blocks++;
-            freeBytes += to - from;
             byPosition.add(from << SIZE_BITS | (to - from));
             bySize.add((to - from) << POSITION_BITS | from);
         }
@@ -129,7 +118,6 @@ final class ByteRooms {
 
     private void removeBlock(long at, int size) {
         blocks--;
-        freeBytes -= size;
         byPosition.remove(at << SIZE_BITS | size);
         bySize.remove((long) size << POSITION_BITS | at);
     }

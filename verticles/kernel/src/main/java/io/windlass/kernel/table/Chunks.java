@@ -5,7 +5,7 @@ import java.nio.LongBuffer;
 import java.util.Arrays;
 
 /**
- * Fixed-width rows in chunks, which are copied on write while a {@link Cut} shares them. The oldest
+ * Fixed-width rows in chunks, which a {@link Cut} may share, see {@link FrozenChunks}. The oldest
  * rows can be evicted.
  *
  * <pre>
@@ -20,7 +20,11 @@ final class Chunks {
     static final int MASK = ROWS - 1;
     private static final int NUMBERS = 1 << 30;
 
+    /** In {@code ownedSince}: another table has the same array, so it is copied on write. */
+    private static final int FOREIGN = -1;
+
     private final int words;
+    private final OpenCuts open = new OpenCuts();
     private final SpareChunks spare = new SpareChunks();
     private long[][] chunks = new long[4][];
     private int[] ownedSince = new int[4];
@@ -88,14 +92,23 @@ final class Chunks {
         first = count;
     }
 
-    /** The chunk of a row, copied first if a cut shares it. */
+    /** The chunk of a row, in which this row alone may now be written. */
     long[] writable(int number) {
         int chunk = (number >>> SHIFT) & (chunks.length - 1);
         if (ownedSince[chunk] < cuts) {
-            chunks[chunk] = chunks[chunk].clone();
-            ownedSince[chunk] = cuts;
+            preserve(chunk, offset(number));
         }
         return chunks[chunk];
+    }
+
+    private void preserve(int chunk, int offset) {
+        if (ownedSince[chunk] == FOREIGN) {
+            open.detach(chunk);
+            chunks[chunk] = chunks[chunk].clone();
+        }
+        if (!open.save(chunk, offset, words)) {
+            ownedSince[chunk] = cuts;
+        }
     }
 
     /** Overwrites the row {@code to} with the row {@code from}. */
@@ -115,8 +128,13 @@ final class Chunks {
         Invariant.hold(count == 0, "a table with rows adopts others");
         chunks = Arrays.copyOf(shared, Math.max(chunks.length, Integer.highestOneBit(shared.length) * 2));
         ownedSince = new int[chunks.length];
-        cuts++;
+        disown();
         count = rows;
+    }
+
+    /** Stops writing to the present arrays, so that another table can {@link #adopt} them. */
+    void disown() {
+        Arrays.fill(ownedSince, FOREIGN);
     }
 
     /** Appends rows from a snapshot. */
@@ -143,7 +161,10 @@ final class Chunks {
 
     /** Resets to no rows in memory and {@code left} evicted rows. */
     void clear(long left) {
-        Arrays.fill(chunks, null);
+        for (int slot = 0; slot < chunks.length; slot++) {
+            drop(slot);
+        }
+        spare.clear();
         first = left;
         count = left;
         if ((left & MASK) != 0) {
@@ -162,16 +183,34 @@ final class Chunks {
 
     /** Discards all but the first {@code rows} rows. */
     void truncate(long rows) {
-        count = rows;
+        while (count > rows) {
+            removeLast();
+        }
     }
 
     /** Removes the last row, keeping at most one empty chunk for reuse. */
     void removeLast() {
         count--;
-        long behind = (count >>> SHIFT) + 1;
-        if ((count & MASK) == 0 && behind - (first >>> SHIFT) < chunks.length) {
-            chunks[slot(behind)] = null;
+        if ((count & MASK) == 0) {
+            dropEmpty((count >>> SHIFT) + 1);
         }
+    }
+
+    /** Frees the chunks that are kept for reuse. */
+    void trim() {
+        spare.clear();
+        dropEmpty((count + MASK) >>> SHIFT);
+    }
+
+    private void dropEmpty(long chunk) {
+        if (chunk - (first >>> SHIFT) < chunks.length) {
+            drop(slot(chunk));
+        }
+    }
+
+    private void drop(int slot) {
+        open.detach(slot);
+        chunks[slot] = null;
     }
 
     /** Whether a row with this number is in memory. */
@@ -189,10 +228,12 @@ final class Chunks {
         return ((number - number(first)) & (NUMBERS - 1)) < row - first;
     }
 
-    /** Freezes all rows in memory. */
+    /** Freezes all rows of a table that evicts none. */
     FrozenTable freeze(String name) {
         cuts++;
-        return share(name, first, count - first);
+        FrozenTable frozen = share(name, 0, count);
+        open.add(frozen.chunks());
+        return frozen;
     }
 
     /** Shares a range of in-memory rows, which must not be changed in place afterwards. */
@@ -202,7 +243,7 @@ final class Chunks {
             shared[i] = chunks[slot((from >>> SHIFT) + i)];
         }
         FrozenTable frozen = new FrozenTable(name, words, (int) (from & MASK), (int) rows, shared);
-        spare.shared(frozen);
+        spare.shared(frozen.chunks());
         return frozen;
     }
 
@@ -214,8 +255,7 @@ final class Chunks {
         if (used == chunks.length) {
             grow();
         }
-        boolean isKept = chunks[slot(chunk)] != null && ownedSince[slot(chunk)] == cuts;
-        if (!isKept) {
+        if (chunks[slot(chunk)] == null) {
             chunks[slot(chunk)] = spare.take().orElseGet(() -> new long[ROWS * words]);
             ownedSince[slot(chunk)] = cuts;
         }

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
  * A frozen copy of a partition's committed rows at one sequence.
  *
  * <p>Created on the loop in time proportional to the number of chunks, not rows. Any single thread
- * may read it while the loop continues, because chunks are copied on write.
+ * may read it while the loop continues, see {@link FrozenChunks}. It takes memory for each row that
+ * changes until its {@link #release}.
  */
 public final class Cut {
     private final List<RowType<?>> types;
@@ -54,15 +55,25 @@ public final class Cut {
 
     /** All tables, piece by piece, in the order that {@link Tables#load} takes them. */
     public List<CutPart> parts() {
+        return parts(false);
+    }
+
+    /** The same for a single read in that order: each piece releases its rows. */
+    public List<CutPart> drain() {
+        return parts(true);
+    }
+
+    private List<CutPart> parts(boolean releases) {
         List<CutPart> parts = new ArrayList<>();
-        types.forEach(type -> tables.get(type.name()).addTo(parts, type.wordsIn(1)));
-        bytes.addTo(parts);
+        types.forEach(type -> tables.get(type.name()).addTo(parts, type.wordsIn(1), releases));
+        bytes.addTo(parts, releases);
         return parts;
     }
 
-    /** Releases the cut after the last read. Call it on the partition's loop. */
+    /** Releases the rows and byte strings after their last read. Any thread. */
     public void release() {
         tables.values().forEach(FrozenTable::release);
+        bytes.chunks().release();
     }
 
     /** Whether the partition has a table. */

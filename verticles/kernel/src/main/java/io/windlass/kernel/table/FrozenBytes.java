@@ -4,47 +4,69 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * The byte store as of a cut. It shares its chunks with the live store, which copies them before
- * overwriting.
- */
+/** The byte store as of a cut, in chunks shared with the live store. */
 final class FrozenBytes {
-    private final byte[][] chunks;
+    private static final FrozenChunks.Layout<byte[]> LAYOUT =
+            new FrozenChunks.Layout<>(byte[]::new, Byte.BYTES, CommittedBytes.CHUNK);
+
+    private final FrozenChunks<byte[]> chunks;
+    private final int[] dropped;
     private final long end;
 
-    FrozenBytes(byte[][] chunks, long end) {
-        this.chunks = chunks;
+    /** {@code dropped} has the size of the one free room of each chunk that is null, and 0 for the others. */
+    FrozenBytes(byte[][] chunks, int[] dropped, long end) {
+        this.chunks = new FrozenChunks<>(LAYOUT, chunks, end);
+        this.dropped = dropped;
         this.end = end;
     }
 
+    FrozenChunks<byte[]> chunks() {
+        return chunks;
+    }
+
     byte[] get(long reference) {
-        return CommittedBytes.read(chunks, reference);
+        long at = reference - 1;
+        int length = CommittedBytes.u16(read(at, CommittedBytes.LENGTH_BYTES), 0);
+        return read(at + CommittedBytes.LENGTH_BYTES, length);
+    }
+
+    private byte[] read(long at, int count) {
+        byte[] bytes = new byte[count];
+        chunks.read((int) (at / CommittedBytes.CHUNK), (int) (at % CommittedBytes.CHUNK), bytes, 0, count);
+        return bytes;
     }
 
     /** Adds the parts the byte store is saved in. */
-    void addTo(List<CutPart> parts) {
+    void addTo(List<CutPart> parts, boolean releases) {
         int whole = CutPart.PIECE_BYTES * CutPart.PIECES;
         for (long from = 0; from < end; from += whole) {
             int count = (int) Math.min(whole, end - from);
-            parts.add(new CutPart(CutPart.BYTE_STORE, 0, count, pieces(from, count)));
+            parts.add(new CutPart(CutPart.BYTE_STORE, 0, count, pieces(from, count, releases)));
         }
     }
 
-    private List<Supplier<byte[]>> pieces(long from, int count) {
+    private List<Supplier<byte[]>> pieces(long from, int count, boolean releases) {
         List<Supplier<byte[]>> pieces = new ArrayList<>();
         for (int at = 0; at < count; at += CutPart.PIECE_BYTES) {
             long first = from + at;
             int some = Math.min(CutPart.PIECE_BYTES, count - at);
-            pieces.add(() -> content(first, some));
+            pieces.add(() -> content(first, some, releases));
         }
         return pieces;
     }
 
-    private byte[] content(long from, int count) {
+    private byte[] content(long from, int count, boolean releases) {
         byte[] content = new byte[count];
         for (int at = 0; at < count; at += CommittedBytes.CHUNK) {
-            byte[] chunk = chunks[(int) ((from + at) / CommittedBytes.CHUNK)];
-            System.arraycopy(chunk, 0, content, at, Math.min(CommittedBytes.CHUNK, count - at));
+            int chunk = (int) ((from + at) / CommittedBytes.CHUNK);
+            if (dropped[chunk] > 0) {
+                CommittedBytes.mark(content, at, dropped[chunk]);
+            } else {
+                chunks.read(chunk, 0, content, at, Math.min(CommittedBytes.CHUNK, count - at));
+            }
+            if (releases) {
+                chunks.releaseBefore(chunk + 1);
+            }
         }
         return content;
     }

@@ -1,7 +1,5 @@
 package io.windlass.kernel.table;
 
-import java.util.Arrays;
-
 /**
  * Indexes pending rows by arbitrary keys: an open-addressed table with linear probing, at most half
  * full, with backward-shift deletion (Knuth, The Art of Computer Programming 6.4, algorithm R).
@@ -12,10 +10,11 @@ import java.util.Arrays;
  */
 final class HashedPlaces implements PendingPlaces {
     private static final int HASH_BITS = 32;
+    private static final int SLOTS_MIN = 1 << 8;
 
     private final PendingRows rows;
     private final int keyWords;
-    private long[] slots = new long[1 << 8];
+    private long[] slots = new long[SLOTS_MIN];
     private int count;
 
     HashedPlaces(PendingRows rows, int keyWords) {
@@ -88,7 +87,7 @@ final class HashedPlaces implements PendingPlaces {
 
     @Override
     public void clear() {
-        Arrays.fill(slots, 0);
+        slots = new long[SLOTS_MIN];
         count = 0;
     }
 

@@ -67,6 +67,7 @@ final class LayeredTable<R> implements Table<R> {
 
     @Override
     public FrozenTable freezeIndexed() {
+        committed.chunks.disown();
         return freeze().with(committed.derived());
     }
 
@@ -91,8 +92,17 @@ final class LayeredTable<R> implements Table<R> {
     }
 
     @Override
+    public void trim() {
+        committed.chunks.trim();
+        committed.index.trim();
+        decided.pending.trim();
+    }
+
+    @Override
     public long memoryBytes() {
-        return committed.memoryBytes();
+        // Followers count the NumberedPlaces too, so that an election changes no count.
+        long places = type.isNumbered() ? committed.chunks.count() * Integer.BYTES : 0;
+        return committed.memoryBytes() + places;
     }
 
     @Override

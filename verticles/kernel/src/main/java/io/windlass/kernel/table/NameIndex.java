@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +30,7 @@ public final class NameIndex<R> implements RowFollower {
     private final TreeSet<Entry> sorted = new TreeSet<>(ORDER);
 
     /** Has null for a row that is not listed. */
-    private final List<Entry> byRow = new ArrayList<>();
+    private final ArrayList<Entry> byRow = new ArrayList<>();
 
     private final BitSet present = new BitSet();
     private final BitSet changed = new BitSet();
@@ -97,6 +96,10 @@ public final class NameIndex<R> implements RowFollower {
             update(row);
         }
         changed.clear();
+        if (present.length() < byRow.size() / 2) {
+            byRow.subList(present.length(), byRow.size()).clear();
+            byRow.trimToSize();
+        }
     }
 
     private void update(int row) {

@@ -31,6 +31,6 @@ interface PendingPlaces {
      */
     void remove(long[] row, int at, int place);
 
-    /** Removes all mappings. */
+    /** Removes all mappings, and frees their memory. */
     void clear();
 }

@@ -44,6 +44,9 @@ interface RowIndex {
     /** Removes all keys. */
     void clear();
 
+    /** Frees the capacity that far more rows have left behind. */
+    default void trim() {}
+
     /** The memory held, in bytes. */
     long memoryBytes();
 }

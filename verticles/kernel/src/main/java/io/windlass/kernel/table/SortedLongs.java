@@ -14,14 +14,20 @@ final class SortedLongs {
 
     private static final int LEAF_MAX = 64;
 
+    /** The memory of a leaf and its bound, without its numbers. */
+    private static final int LEAF_BYTES = 56;
+
     /** Only a sole leaf may be empty. */
     private final List<Leaf> leaves = new ArrayList<>();
 
     /** No number of a leaf is below its bound; the first bound is 0. */
     private long[] bounds = new long[1];
 
+    /** The length of the arrays of all leaves. */
+    private long capacity;
+
     private static final class Leaf {
-        private long[] values = new long[2];
+        private long[] values = {};
         private int count;
 
         /** The index of the first number that is {@code value} or more. */
@@ -38,19 +44,25 @@ final class SortedLongs {
     void clear() {
         leaves.clear();
         leaves.add(new Leaf());
+        capacity = 0;
+    }
+
+    long memoryBytes() {
+        return (leaves.size() - 1L) * LEAF_BYTES + capacity * Long.BYTES;
     }
 
     /** Adds a number that the set lacks. */
     void add(long value) {
         int index = leafOf(value);
         Leaf leaf = leaves.get(index);
-        leaf.values = inserted(leaf.values, leaf.count, leaf.search(value), value);
+        store(leaf, inserted(leaf.values, leaf.count, leaf.search(value), value));
         leaf.count++;
         if (leaf.count == LEAF_MAX) {
             Leaf upper = new Leaf();
-            upper.values = Arrays.copyOfRange(leaf.values, LEAF_MAX / 2, LEAF_MAX);
+            store(upper, Arrays.copyOfRange(leaf.values, LEAF_MAX / 2, LEAF_MAX));
             upper.count = LEAF_MAX / 2;
             leaf.count = LEAF_MAX / 2;
+            store(leaf, Arrays.copyOf(leaf.values, leaf.count));
             bounds = inserted(bounds, leaves.size(), index + 1, upper.values[0]);
             leaves.add(index + 1, upper);
         }
@@ -63,7 +75,11 @@ final class SortedLongs {
         int at = leaf.search(value);
         leaf.count--;
         System.arraycopy(leaf.values, at + 1, leaf.values, at, leaf.count - at);
+        if (leaf.count < leaf.values.length / 4) {
+            store(leaf, Arrays.copyOf(leaf.values, leaf.values.length / 2));
+        }
         if (leaf.count == 0 && leaves.size() > 1) {
+            capacity -= leaf.values.length;
             leaves.remove(index);
             System.arraycopy(bounds, index + 1, bounds, index, leaves.size() - index);
             bounds[0] = 0;
@@ -96,13 +112,18 @@ final class SortedLongs {
         return before.values[before.count - 1];
     }
 
+    private void store(Leaf leaf, long[] values) {
+        capacity += values.length - leaf.values.length;
+        leaf.values = values;
+    }
+
     private int leafOf(long value) {
         int found = Arrays.binarySearch(bounds, 0, leaves.size(), value);
         return found < 0 ? -found - 2 : found;
     }
 
     private static long[] inserted(long[] values, int count, int at, long value) {
-        long[] target = count < values.length ? values : Arrays.copyOf(values, 2 * count);
+        long[] target = count < values.length ? values : Arrays.copyOf(values, Math.max(2, 2 * count));
         System.arraycopy(target, at, target, at + 1, count - at);
         target[at] = value;
         return target;

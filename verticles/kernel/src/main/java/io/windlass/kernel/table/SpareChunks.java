@@ -12,7 +12,7 @@ import java.util.Optional;
  * only when all tables frozen before its eviction are released or unreachable.
  */
 final class SpareChunks {
-    private final ArrayDeque<Frozen> frozen = new ArrayDeque<>();
+    private final ArrayDeque<WeakReference<FrozenChunks<?>>> frozen = new ArrayDeque<>();
     private final ArrayDeque<Spare> spares = new ArrayDeque<>();
     private long made;
     private long gone;
@@ -20,20 +20,10 @@ final class SpareChunks {
     /** A chunk, and how many tables had been frozen when it was evicted. */
     private record Spare(long[] chunk, long frozenBefore) {}
 
-    /**
-     * Tracks whether a frozen table may still be read. It never calls {@code get()}, which during
-     * GC marking would keep the table alive for another cycle.
-     */
-    private record Frozen(WeakReference<FrozenTable> table, FrozenUse use) {
-        boolean isGone() {
-            return use.isOver() || table.refersTo(null);
-        }
-    }
-
     /** Registers a frozen table, which may refer to any chunk in use. */
-    void shared(FrozenTable table) {
+    void shared(FrozenChunks<?> table) {
         forgetWhatIsGone();
-        frozen.add(new Frozen(new WeakReference<>(table), table.use()));
+        frozen.add(new WeakReference<>(table));
         made++;
     }
 
@@ -53,12 +43,16 @@ final class SpareChunks {
                 : Optional.empty();
     }
 
+    void clear() {
+        spares.clear();
+    }
+
     int count() {
         return spares.size();
     }
 
     private void forgetWhatIsGone() {
-        while (!frozen.isEmpty() && frozen.element().isGone()) {
+        while (!frozen.isEmpty() && OpenCuts.isClosed(frozen.element())) {
             frozen.remove();
             gone++;
         }

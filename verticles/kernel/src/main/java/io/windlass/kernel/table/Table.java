@@ -67,6 +67,9 @@ interface Table<R> {
     /** Removes all rows. */
     void clear();
 
+    /** Frees the buffers and the capacity that only further writes would use. */
+    void trim();
+
     /** The memory held, in bytes. */
     long memoryBytes();
 

@@ -40,6 +40,11 @@ public final class Tables {
 
     private final BitSet unmeasured = new BitSet();
 
+    /** The tables that have changed since the last {@link #trim}, and those that it has passed over. */
+    private final BitSet busy = new BitSet();
+
+    private final BitSet untrimmed = new BitSet();
+
     /** The tables whose memory also changes between frames. */
     private final BitSet evictable = new BitSet();
 
@@ -49,6 +54,7 @@ public final class Tables {
     private final long[] memory;
     private final long[] versions;
     private final Ageing ageing;
+    private final OpenCuts cuts = new OpenCuts();
     private final CommittedBytes committedBytes = new CommittedBytes();
     private final DecidedBytes decidedBytes = new DecidedBytes(committedBytes);
 
@@ -174,6 +180,7 @@ public final class Tables {
             digests[table] = all.get(table).digest();
         });
         unmeasured.or(unsettled);
+        busy.or(unsettled);
         unsettled.clear();
     }
 
@@ -204,7 +211,25 @@ public final class Tables {
     private Cut cut(Function<Table<?>, FrozenTable> freeze) {
         Map<String, FrozenTable> frozen = new TreeMap<>();
         tables.forEach((name, table) -> frozen.put(name, freeze.apply(table)));
-        return new Cut(types(), frozen, ageing.holdings(), committedBytes.freeze(), digest());
+        FrozenBytes bytes = committedBytes.freeze();
+        frozen.values().forEach(table -> cuts.add(table.chunks()));
+        cuts.add(bytes.chunks());
+        return new Cut(types(), frozen, ageing.holdings(), bytes, digest());
+    }
+
+    /** The memory of the old rows that only unreleased cuts hold, in bytes. */
+    public long cutBytes() {
+        return cuts.memoryBytes();
+    }
+
+    /** Frees the buffers and the spare capacity of the tables that have not changed since the last call. */
+    public void trim() {
+        untrimmed.or(evictable);
+        untrimmed.andNot(busy);
+        each(untrimmed, table -> all.get(table).trim());
+        untrimmed.clear();
+        untrimmed.or(busy);
+        busy.clear();
     }
 
     /** Reserves capacity for a total of {@code rows} rows in a table, before they are loaded. */
@@ -235,7 +260,7 @@ public final class Tables {
     public void inherit(Cut cut) {
         tables.forEach((name, table) -> cut.table(name).passTo(table));
         List<CutPart> parts = new ArrayList<>();
-        cut.byteStore().addTo(parts);
+        cut.byteStore().addTo(parts, false);
         parts.forEach(part -> part.pieces().forEach(piece -> committedBytes.load(piece.get())));
     }
 

@@ -6,7 +6,7 @@
  *   events (evolve) --write->  pending layer     commit moves down ---^
  *   followers, replay          -------------------write directly------^
  *   queries, views             -------------------read only-----------^
- *   scans, snapshots           a frozen cut of the committed rows (copy on write)
+ *   scans, snapshots           a frozen cut of the committed rows (before-images)
  * </pre>
  *
  * <p>A row is an immutable record in rules and a run of 64-bit words in memory. Its position

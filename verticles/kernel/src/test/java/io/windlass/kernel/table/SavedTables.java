@@ -9,7 +9,10 @@ public final class SavedTables {
 
     /** The committed rows. */
     public static byte[] save(Tables tables) {
-        return save(tables.cut());
+        Cut cut = tables.cut();
+        byte[] saved = save(cut);
+        cut.release();
+        return saved;
     }
 
     /** The rows of a cut. */

@@ -101,6 +101,7 @@ final class ScanRun {
     private static void read(Vertx vertx, Survey<?> survey, Cut cut, Moment moment, ReplyWay<RelayTasks.Found> way) {
         // In order, so that a scan of many partitions takes one worker and not all of them.
         vertx.executeBlocking(() -> survey.part(cut, moment), true)
+                .onComplete(done -> cut.release())
                 .onSuccess(part -> way.accept(new RelayTasks.Found(Reply.at(Answer.done(), moment), Optional.of(part))))
                 .onFailure(way::fail);
     }

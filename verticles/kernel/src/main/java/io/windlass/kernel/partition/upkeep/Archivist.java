@@ -77,7 +77,7 @@ public final class Archivist {
     }
 
     /** Sets the callback for when writing a file has succeeded or failed. */
-    public void whenEnded(Runnable action) {
+    void whenEnded(Runnable action) {
         whenEnded = action;
     }
 

@@ -74,6 +74,7 @@ final class SnapshotSchedule {
             IncomingState incoming,
             Optional<Snapshots.Subject> parent,
             Tables tables,
+            Runnable afterPart,
             Consumer<Optional<Loaded>> then,
             Consumer<Throwable> onError) {
         world.readerLoop().execute(() -> {
@@ -84,7 +85,7 @@ final class SnapshotSchedule {
                 if (inherited.isPresent()) {
                     world.partitionLoop().execute(() -> then.accept(inherited));
                 } else {
-                    restoreThere(tables, then);
+                    restoreThere(tables, afterPart, then);
                 }
             } catch (IOException | RuntimeException e) {
                 world.partitionLoop().execute(() -> onError.accept(e));
@@ -128,7 +129,7 @@ final class SnapshotSchedule {
     /** Makes a snapshot now, unless one is being made. */
     void make(Source source) {
         if (busy) {
-            waiting = 1;
+            waiting = Math.max(waiting, 1);
             return;
         }
         busy = true;
@@ -144,8 +145,13 @@ final class SnapshotSchedule {
                         writer::step,
                         () -> waiting,
                         () -> written(writer, subject, since),
-                        problem -> failed(writer, problem))
+                        problem -> failed(subject, problem))
                 .begin();
+    }
+
+    /** Writes the rest of the snapshot in the making without pauses. */
+    void hurry() {
+        waiting = Integer.MAX_VALUE;
     }
 
     /** Makes a snapshot in place of the one with a damaged file, unless one is being made. */
@@ -161,9 +167,9 @@ final class SnapshotSchedule {
         return newestBytes < LARGE_BYTES ? newestBytes / 2 : 2 * newestBytes;
     }
 
-    private void restoreThere(Tables tables, Consumer<Optional<Loaded>> then) throws IOException {
+    private void restoreThere(Tables tables, Runnable afterPart, Consumer<Optional<Loaded>> then) throws IOException {
         long since = world.clock().monotonicNanos();
-        Optional<Loaded> loaded = snapshots.load(tables, this::warn);
+        Optional<Loaded> loaded = snapshots.load(tables, afterPart, this::warn);
         long nanos = world.clock().monotonicNanos() - since;
         world.partitionLoop().execute(() -> {
             loaded.ifPresent(found -> restored(found, nanos));
@@ -195,8 +201,9 @@ final class SnapshotSchedule {
         });
     }
 
-    private void failed(SnapshotWriter writer, Exception why) {
-        warn(writer.sequence(), why);
+    private void failed(Snapshots.Subject subject, Exception why) {
+        subject.cut().release();
+        warn(subject.moment().sequence(), why);
         world.partitionLoop().execute(() -> {
             busy = false;
             retriesAtNanos = world.clock().monotonicNanos() + RETRY_NANOS;

@@ -38,6 +38,11 @@ public final class SpaceGuard {
     /** The minimum number of rows that justifies a file. */
     private static final int FILE_ROWS_MIN = 1_024;
 
+    /** Cuts may always take this fraction of the lasting rows, for which the heap has room beyond the pool. */
+    private static final int CUT_SHARE = 16;
+
+    private static final long CUT_BYTES_MIN = 1 << 20;
+
     private static final String NO_FILES = "the memory is full of ids that cannot be written to files: free disk space";
 
     private final Limits limits;
@@ -52,6 +57,7 @@ public final class SpaceGuard {
     private Headroom headroom = Headroom.AMPLE;
     private long lastingBytes;
     private long evictableBytes;
+    private long cutBytes;
     private boolean isMeasured;
     private boolean isArchiveStuck;
     private boolean isUnderPressure;
@@ -97,6 +103,32 @@ public final class SpaceGuard {
         sibling = new SiblingRows(tables.memoryBytes() - tables.ageing().memoryBytes(), clock.monotonicNanos());
     }
 
+    /** Counts the rows of a snapshot while it loads, before others take their room. On the reader's loop. */
+    synchronized void measureLoaded() {
+        if (!isClosed) {
+            count(tables.memoryBytes() - tables.ageing().memoryBytes(), 0);
+        }
+    }
+
+    /**
+     * Counts the old rows that cuts hold as a cache. Returns them as a percentage of their room, which is half of the
+     * memory that would be free without them.
+     */
+    long measureCuts() {
+        long bytes = isClosed ? 0 : tables.cutBytes();
+        if (bytes != cutBytes) {
+            memory.pool().acquire(bytes - cutBytes);
+            cutBytes = bytes;
+        }
+        long assured = Math.max(CUT_BYTES_MIN, lastingBytes / CUT_SHARE);
+        return bytes == 0 ? 0 : 100 * bytes / Math.max(assured, memory.pool().free() / 2 + bytes / 2);
+    }
+
+    /** Whether the rows have been counted on the partition's loop, so that no snapshot is loading. */
+    boolean isMeasured() {
+        return isMeasured && !isClosed;
+    }
+
     private void count(long lasting, long evictable) {
         long foreign = sibling.among(lasting, clock.monotonicNanos());
         memory.hold((lasting - foreign) - (lastingBytes - siblingBytes));
@@ -108,7 +140,7 @@ public final class SpaceGuard {
 
     /** Follows the pool, which other partitions fill and free too. */
     void sweep() {
-        if (isMeasured && !isClosed) {
+        if (isMeasured()) {
             count(lastingBytes, evictableBytes);
             follow();
             isUnderPressure = census.hasTenant(this::isUnderPressure);
@@ -121,10 +153,11 @@ public final class SpaceGuard {
     }
 
     /** Gives the partition's memory back. */
-    void close() {
+    synchronized void close() {
         isClosed = true;
         census.close();
         count(0, 0);
+        measureCuts();
     }
 
     /** Records whether the disk has space for further frames. */
@@ -180,7 +213,7 @@ public final class SpaceGuard {
 
     /** Fails if the heap cannot hold the replica. One that still loads its snapshot is left alone. */
     public void requireHeap() {
-        if (isMeasured && !isClosed) {
+        if (isMeasured()) {
             overrun().ifPresent(cause -> {
                 throw cause;
             });

@@ -26,6 +26,18 @@ public final class Upkeep {
 
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
+    /** A table frees its buffers when it has not changed for one or two such periods. */
+    private static final long TRIM_NANOS = 10_000_000_000L;
+
+    /** The pause of a writer that waits for the readers of cuts. */
+    private static final long CUT_WAIT_NANOS = 1_000_000;
+
+    /** The share of their room from which cuts make snapshots hurry, and from which the writer waits. */
+    private static final int HURRY_PERCENT = 25;
+
+    private static final int WAIT_PERCENT = 100;
+
+    private final PartitionPorts world;
     private final Tables tables;
     private final Consensus consensus;
     private final SpaceGuard room;
@@ -45,6 +57,9 @@ public final class Upkeep {
     private long sequence;
     private Optional<Snapshots.Subject> parent = Optional.empty();
     private boolean hasFailed;
+    private Runnable whenFreed = () -> {};
+    private boolean awaitsCuts;
+    private long trimmedNanos;
 
     /** Whether a frame has committed since all tables were measured. */
     private boolean hasCommitted;
@@ -56,6 +71,8 @@ public final class Upkeep {
             FeatureStates hosts,
             Consensus consensus,
             PartitionObserver observer) {
+        this.world = world;
+        this.trimmedNanos = world.clock().monotonicNanos();
         this.tables = hosts.tables();
         this.consensus = consensus;
         Limits.State limits = all.state();
@@ -98,6 +115,7 @@ public final class Upkeep {
             return Optional.empty();
         }
         Snapshots.Subject last = present.subject();
+        last.cut().release();
         return Optional.of(new Snapshots.Subject(tables.indexedCut(), last.moment(), last.place(), last.segments()));
     }
 
@@ -110,8 +128,8 @@ public final class Upkeep {
     /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
     public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
         Consumer<Optional<Loaded>> note = parent.isPresent() ? loaded -> room.inherited() : loaded -> {};
-        Consumer<Optional<Loaded>> next = note.andThen(then);
-        room.overrun().ifPresentOrElse(onError, () -> schedule.restore(incoming, parent, tables, next, onError));
+        Runnable load = () -> schedule.restore(incoming, parent, tables, room::measureLoaded, note.andThen(then), onError);
+        room.overrun().ifPresentOrElse(onError, load);
         parent = Optional.empty();
     }
 
@@ -137,15 +155,42 @@ public final class Upkeep {
 
     /**
      * Whether the partition may continue. If memory is full, evicts archived ids, and returns false
-     * while it stays full and an archive file is being written.
+     * while it stays full and an archive file is being written, or while cuts hold too many old rows.
      */
     public boolean hasRoom(Runnable evictAll) {
+        if (!hasRoomForCuts()) {
+            return false;
+        }
         if (room.isFull()) {
             evictAll.run();
             archivist.makeFiles();
             measure();
         }
         return !room.isFull() || !archivist.isSealing();
+    }
+
+    private boolean hasRoomForCuts() {
+        long percent = room.measureCuts();
+        if (percent >= HURRY_PERCENT) {
+            schedule.hurry();
+            daily.ifPresent(SnapshotSchedule::hurry);
+        }
+        if (percent >= WAIT_PERCENT && !awaitsCuts) {
+            awaitsCuts = true;
+            world.partitionLoop().schedule(this::endWait, CUT_WAIT_NANOS);
+        }
+        return percent < WAIT_PERCENT;
+    }
+
+    private void endWait() {
+        awaitsCuts = false;
+        whenFreed.run();
+    }
+
+    /** Sets the callback for when {@link #hasRoom} may have become true. */
+    public void whenFreed(Runnable action) {
+        whenFreed = action;
+        archivist.whenEnded(action);
     }
 
     /** Whether memory is full of rows that wait for files. */
@@ -217,7 +262,14 @@ public final class Upkeep {
         if (isTight) {
             evict.run();
         }
-        if (isTight || hasCommitted) {
+        long now = world.clock().monotonicNanos();
+        boolean trims = room.isMeasured() && now - trimmedNanos >= TRIM_NANOS;
+        if (trims) {
+            trimmedNanos = now;
+            tables.trim();
+        }
+        room.measureCuts();
+        if (isTight || trims || hasCommitted) {
             measure();
         }
         keeping.sweep();

@@ -42,6 +42,9 @@ final class Sweep implements RowFollower {
     /** The numbers of some rows that should leave a table of {@code count} rows. */
     List<Integer> next(int count, Deadlines deadlines, IntPredicate isFinished) {
         tick = deadlines.nowNanos() / TICK_NANOS;
+        if (count < readyAt.length / 4) {
+            readyAt = Arrays.copyOf(readyAt, 2 * count);
+        }
         List<Integer> picked = new ArrayList<>();
         if (count - kept <= kept / BATCH_SHARE) {
             return picked;
