@@ -14,7 +14,7 @@ public record DueWork<S>(LiveRun<S> run) {
     /** Advances time, and submits the commands that become due. It runs no job and no errand. */
     public void pass(Duration time) {
         run.time += time.toNanos();
-        Abroad.commands(run, committed(), run.time).forEach(run::submit);
+        run.read(() -> Abroad.commands(run, run.committed, run.time)).forEach(run::submit);
         run.commitAll();
     }
 

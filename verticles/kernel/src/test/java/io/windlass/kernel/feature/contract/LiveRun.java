@@ -52,9 +52,9 @@ public final class LiveRun<S> {
     final Aged aged;
     private final boolean ages;
     private final int partition;
-    private final S decided;
+    final S decided;
     private final S readOnly;
-    private final S committed;
+    final S committed;
     private final List<Entry> log = new ArrayList<>();
     private final ArrayDeque<Integer> sealed = new ArrayDeque<>();
 
@@ -365,7 +365,7 @@ public final class LiveRun<S> {
                 : outcome;
     }
 
-    private <T> T read(Supplier<T> reader) {
+    <T> T read(Supplier<T> reader) {
         return aged.read(tables.ageing().committed(), () -> feature.read(committed, reader));
     }
 
