@@ -143,7 +143,8 @@ public final class SpaceGuard {
         if (isMeasured()) {
             count(lastingBytes, evictableBytes);
             follow();
-            isUnderPressure = census.hasTenant(this::isUnderPressure);
+            isUnderPressure = memory.isUnderPressure(elsewhere())
+                    || (memory.pool().hasTenantShares() && census.hasTenant(this::isUnderPressure));
         }
     }
 

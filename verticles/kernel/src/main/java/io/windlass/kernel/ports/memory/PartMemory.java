@@ -110,9 +110,14 @@ public final class PartMemory {
         return !lasting.hasTenantShares() && !isShort(elsewhere);
     }
 
-    /** Whether the part or the tenant has used two thirds of its room, so that idle rows should leave. */
+    /** Whether the part has used two thirds of its room, so that idle rows should leave. */
+    public boolean isUnderPressure(FreeMemory elsewhere) {
+        return used() / 2 >= free(elsewhere);
+    }
+
+    /** The same for the part or for the cap of a tenant. */
     public boolean isUnderPressure(int tenant, FreeMemory elsewhere) {
-        return used() / 2 >= free(elsewhere) || caps(tenant).anyMatch(cap -> cap.used() >= cap.limit() / 3 * 2);
+        return isUnderPressure(elsewhere) || caps(tenant).anyMatch(cap -> cap.used() >= cap.limit() / 3 * 2);
     }
 
     /** All holders, in no order. */
