@@ -84,10 +84,10 @@ class BudgetIT {
             seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t"))
                     .expect(200);
 
-            new Client(open.base(), open.http(), owner.text())
+            String info = new Client(open.base(), open.http(), owner.text())
                     .get("/v1/info")
-                    .has("/memory/largest_holders/0/system", "wallet")
-                    .has("/memory/largest_holders/0/tenant", "7");
+                    .body();
+            assertTrue(info.contains("{\"system\":\"wallet\",\"tenant\":7,"), info);
             for (Client stranger : List.of(open, eight)) {
                 assertEquals(
                         "[]",
@@ -136,13 +136,40 @@ class BudgetIT {
         }
     }
 
+    @Test
+    void theMemoryOfDeletedDataIsFreeOnlyOnceARestartDoesNotReplayIt() throws Exception {
+        Launch launch = Launch.on(data).withVariable("JDK_JAVA_OPTIONS=-Xmx128m");
+        try (RunningServer server = launch.startReady()) {
+            Client http = server.client();
+            http.post("/v1/leaderboards", "{\"id\":\"big\"}").expect(201);
+            fill(n -> http.post("/v1/leaderboards/big/scores/batch", scoresWithMetadata(n)), "big");
+
+            http.delete("/v1/leaderboards/big").expect(200);
+
+            Await.until(() -> Long.parseLong(http.get("/v1/info").at("/memory/data_bytes")) < 10_000_000);
+            server.kill();
+        }
+        try (RunningServer server = launch.startReady()) {
+            assertTrue(server.stderr().contains("partition 1001 loaded the snapshot"), server::stderr);
+        }
+    }
+
+    private static String scoresWithMetadata(int batch) {
+        String metadata = ",\"metadata\":{\"a\":\"%1$s\",\"b\":\"%1$s\"}}".formatted("v".repeat(480));
+        return scores(batch).replace(":1}", ":1" + metadata);
+    }
+
     private static void untilRefused(IntFunction<Got> request) {
+        fill(request, "this tenant's share");
+    }
+
+    private static void fill(IntFunction<Got> request, String cause) {
         Got refusal = IntStream.range(0, REQUESTS_MAX)
                 .mapToObj(request)
                 .filter(got -> got.status() >= 300 || got.body().contains("storage-full"))
                 .findFirst()
                 .orElseThrow();
-        assertTrue(refusal.body().contains("this tenant's share"), refusal.body());
+        assertTrue(refusal.body().contains(cause), refusal.body());
     }
 
     /** Two years of a room type. The types alone stay below a share, their nights do not. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One hotel fills the memory of money. */
 @Tag("hotel")
 class FullHotelIT {
-    private static final LocalDate FIRST = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+    private final LocalDate first = LocalDate.now(ZoneOffset.UTC).plusDays(2);
 
     @TempDir
     private Path data;
@@ -56,19 +56,19 @@ class FullHotelIT {
         }
     }
 
-    private static Got rates(Client http, String hotel, int type, String rate) {
+    private Got rates(Client http, String hotel, int type, String rate) {
         String path = "/v1/hotels/" + hotel;
         http.put(path + "/room-types/t" + type, "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90\"}");
         return http.post(
                 path + "/inventory",
                 "{\"changes\":[{\"room_type\":\"t%d\",\"from\":\"%s\",\"to\":\"%s\",\"rate\":\"%s\"}]}"
-                        .formatted(type, FIRST, FIRST.plusYears(10), rate));
+                        .formatted(type, first, first.plusYears(10), rate));
     }
 
-    private static Got draft(Client http, String hotel) {
+    private Got draft(Client http, String hotel) {
         String body = """
     {"hotel_id":"%s","room_type":"t0","check_in":"%s","check_out":"%s","guest":{"name":"Ann"}}
-    """.formatted(hotel, FIRST, FIRST.plusDays(1));
+    """.formatted(hotel, first, first.plusDays(1));
         return http.post("/v1/reservations/draft", body);
     }
 }

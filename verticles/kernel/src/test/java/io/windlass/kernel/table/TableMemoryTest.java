@@ -102,7 +102,7 @@ class TableMemoryTest {
         ArrayDeque<Held> held = new ArrayDeque<>();
         for (int step = 0; step < 60; step++) {
             change(1 << random.nextInt(13), step / 10 % 2 == 0 ? 80 : 10);
-            held.forEach(one -> assertArrayEquals(one.content.array(), SavedTables.save(one.cut)));
+            held.forEach(one -> assertEquals(one.content, ByteBuffer.wrap(SavedTables.save(one.cut))));
             held.add(new Held(tables.cut(), ByteBuffer.wrap(SavedTables.save(tables))));
             if (held.size() > 3) {
                 held.remove().cut.release();

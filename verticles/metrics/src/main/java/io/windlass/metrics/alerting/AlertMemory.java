@@ -29,6 +29,8 @@ final class AlertMemory {
     /** A row without its text, and its index. */
     private static final int ROW_BYTES = 400;
 
+    private static final int SMALL_BYTES = 256 << 10;
+
     private final SystemMemory pool;
     private final int tenant;
     private Map<Holder, Long> charged = new HashMap<>();
@@ -74,6 +76,11 @@ final class AlertMemory {
         // The pool names the tenant or the system if their sum is too large.
         String alert = "alert \"" + name + "\"";
         return refusal.map(why -> why.contains(alert) ? why : alert + " has no room: " + ALERT.remedy() + "; " + why);
+    }
+
+    /** Whether the alerts of a name take so little that they may overdraw a full pool. */
+    boolean isSmall(String name) {
+        return pool.bytesOf(ALERT.of(tenant, name)) < SMALL_BYTES;
     }
 
     /** Whether the pool refuses new definitions of the tenant. */

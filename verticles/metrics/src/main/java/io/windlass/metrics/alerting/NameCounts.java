@@ -48,7 +48,7 @@ final class NameCounts {
 
     /** Counts a further item and charges its bytes, or returns the reason why it does not fit. */
     Optional<String> admit(String name, long bytes, AlertMemory memory) {
-        Growth growth = counts.getOrDefault(name, 0) < SMALL ? Growth.CHANGE : Growth.NEW_ITEM;
+        Growth growth = counts.getOrDefault(name, 0) < SMALL && memory.isSmall(name) ? Growth.CHANGE : Growth.NEW_ITEM;
         Optional<String> refusal = refusal(name).or(() -> memory.take(name, bytes, growth));
         if (refusal.isEmpty()) {
             add(name, 1);

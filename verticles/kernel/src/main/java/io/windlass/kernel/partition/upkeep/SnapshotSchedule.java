@@ -37,9 +37,12 @@ final class SnapshotSchedule {
     /** The pause after a failure before retention asks for a snapshot again. */
     private static final long RETRY_NANOS = 200_000_000;
 
+    private static final long SHRUNK_RETRY_NANOS = 5_000_000_000L;
+
     private final PartitionPorts world;
     private final Limits.State limits;
     private final Snapshots snapshots;
+    private final ReplayPeak peak;
     private final PartitionObserver observer;
     private long bytes;
     private long events;
@@ -60,7 +63,13 @@ final class SnapshotSchedule {
         Snapshots.Subject subject();
     }
 
-    SnapshotSchedule(PartitionPorts world, Limits.State limits, Snapshots snapshots, PartitionObserver observer) {
+    SnapshotSchedule(
+            PartitionPorts world,
+            Limits.State limits,
+            Snapshots snapshots,
+            ReplayPeak peak,
+            PartitionObserver observer) {
+        this.peak = peak;
         this.world = world;
         this.limits = limits;
         this.snapshots = snapshots;
@@ -122,6 +131,21 @@ final class SnapshotSchedule {
         return sequence > newestSequence && gainBytes > newestBytes && isFree();
     }
 
+    /** Makes a snapshot at {@code sequence} if that gives the memory of removed rows to other partitions. */
+    void makeIfShrunk(long sequence, Source source) {
+        long now = world.clock().monotonicNanos();
+        if (!peak.isSnapshotDue(now) || busy || now - SHRUNK_RETRY_NANOS < retriesAtNanos) {
+            return;
+        }
+        if (sequence > newestSequence) {
+            make(source);
+        } else {
+            // Only spare capacity has gone since the newest snapshot.
+            peak.snapshotBegun();
+            peak.snapshotWritten();
+        }
+    }
+
     private boolean isFree() {
         return !busy && world.clock().monotonicNanos() >= retriesAtNanos;
     }
@@ -133,6 +157,7 @@ final class SnapshotSchedule {
             return;
         }
         busy = true;
+        peak.snapshotBegun();
         waiting = 0;
         bytes = 0;
         events = 0;
@@ -194,6 +219,7 @@ final class SnapshotSchedule {
         world.partitionLoop().execute(() -> {
             busy = false;
             subject.cut().release();
+            peak.snapshotWritten();
             newestBytes = size;
             newestSequence = writer.sequence();
             newestSegment = subject.place().segment();

@@ -45,6 +45,8 @@ public final class SpaceGuard {
 
     private static final String NO_FILES = "the memory is full of ids that cannot be written to files: free disk space";
 
+    final ReplayPeak peak = new ReplayPeak();
+
     private final Limits limits;
     private final Tables tables;
     private final PartMemory memory;
@@ -54,6 +56,7 @@ public final class SpaceGuard {
     private final Clock clock;
     private SiblingRows sibling = new SiblingRows(0, 0);
     private long siblingBytes;
+    private long heldBytes;
     private Headroom headroom = Headroom.AMPLE;
     private long lastingBytes;
     private long evictableBytes;
@@ -131,7 +134,9 @@ public final class SpaceGuard {
 
     private void count(long lasting, long evictable) {
         long foreign = sibling.among(lasting, clock.monotonicNanos());
-        memory.hold((lasting - foreign) - (lastingBytes - siblingBytes));
+        long held = isClosed ? 0 : peak.held(lasting, foreign);
+        memory.hold(held - heldBytes);
+        heldBytes = held;
         memory.pool().acquire((evictable + foreign) - (evictableBytes + siblingBytes));
         siblingBytes = foreign;
         lastingBytes = lasting;

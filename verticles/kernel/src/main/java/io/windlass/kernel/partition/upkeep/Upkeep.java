@@ -55,6 +55,7 @@ public final class Upkeep {
     private SnapshotSchedule.Source present;
 
     private long sequence;
+    private boolean isPresentCurrent;
     private Optional<Snapshots.Subject> parent = Optional.empty();
     private boolean hasFailed;
     private Runnable whenFreed = () -> {};
@@ -81,7 +82,7 @@ public final class Upkeep {
         Archive archive = new Archive(world.disk(), directory, room::filterBytes);
         this.archivist = new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
-        this.schedule = new SnapshotSchedule(world, limits, snapshots, observer);
+        this.schedule = new SnapshotSchedule(world, limits, snapshots, room.peak, observer);
         this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);
         var parts = new LogThinning.Parts(hosts, consensus, snapshots, archive, reader, this::checkpoint);
         this.thinning = hosts.keeper()
@@ -91,7 +92,7 @@ public final class Upkeep {
         this.care = new FileCare(world, limits.care(), reader.settings(), consensus, observer);
 
         this.daily = limits.care().archives()
-                ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), observer))
+                ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), new ReplayPeak(), observer))
                 : Optional.empty();
         this.finalFiles = new FinalFiles(world, directory, hosts, archivist, observer);
     }
@@ -128,13 +129,15 @@ public final class Upkeep {
     /** Fills the empty tables from the parent's rows, or from the newest valid snapshot. */
     public void restore(Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
         Consumer<Optional<Loaded>> note = parent.isPresent() ? loaded -> room.inherited() : loaded -> {};
-        Runnable load = () -> schedule.restore(incoming, parent, tables, room::measureLoaded, note.andThen(then), onError);
+        Runnable load =
+                () -> schedule.restore(incoming, parent, tables, room::measureLoaded, note.andThen(then), onError);
         room.overrun().ifPresentOrElse(onError, load);
         parent = Optional.empty();
     }
 
     /** Updates the housekeeping after a commit. */
     public void committed(Consensus.Proposal frame) {
+        isPresentCurrent = false;
         schedule.committed(frame);
         archivist.makeFiles(frame.timeNanos());
         hasCommitted = true;
@@ -217,6 +220,7 @@ public final class Upkeep {
         }
         present = () -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments());
         sequence = committed.sequence();
+        isPresentCurrent = true;
         if (thinning.isPresent()) {
             thinning.get().committed(sequence, lookup);
             if (newest.segment() > 1 && schedule.isDueIn(newest.segment())) {
@@ -271,6 +275,9 @@ public final class Upkeep {
         room.measureCuts();
         if (isTight || trims || hasCommitted) {
             measure();
+        }
+        if (isPresentCurrent && room.isMeasured()) {
+            schedule.makeIfShrunk(sequence, present);
         }
         keeping.sweep();
         thinning.ifPresent(LogThinning::sweep);

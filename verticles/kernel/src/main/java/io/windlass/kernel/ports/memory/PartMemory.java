@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * and never cause a refusal. Any thread.
  */
 public final class PartMemory {
+    private static final Holder.Kind SPARE =
+            new Holder.Kind("spare room", "new data of this part reuses it; more deletions free it for others");
+
     private final MemoryPool pool;
     private final MemoryPool lasting;
     private final MemoryPool lastingOfNode;
@@ -97,12 +100,26 @@ public final class PartMemory {
 
     /** The lasting bytes as a share of the size at which refusals can begin. */
     public double utilization() {
-        return (double) used() / Math.max(1, largestHolder(used() + free()));
+        return (double) used() / Math.max(1, largestHolder(used() + free() - margin(FreeMemory.UNLIMITED)));
+    }
+
+    /** The last free bytes, which large holders leave. */
+    long margin(FreeMemory elsewhere) {
+        return Math.max(0, Math.min(limit() / 64, used() / 8 + free(elsewhere) / 8));
+    }
+
+    /** Whether {@code bytes} are so much of the full memory that their holder is the one to shrink. */
+    boolean isMainCause(long bytes, FreeMemory elsewhere) {
+        return bytes >= (isCapped() || elsewhere.bytes() < free() ? used() : lastingOfNode.used()) / 5;
+    }
+
+    private boolean isCapped() {
+        return limit() - used() < lasting.freeInParent();
     }
 
     /** Whether a holder could be large enough to be refused. */
     public boolean isShort(FreeMemory elsewhere) {
-        return used() / SystemMemory.HOLDER_FACTOR >= free(elsewhere);
+        return used() / SystemMemory.HOLDER_FACTOR >= free(elsewhere) - margin(elsewhere);
     }
 
     /** Whether every write is admitted, so that nobody needs to find its holder. */
@@ -120,9 +137,14 @@ public final class PartMemory {
         return isUnderPressure(elsewhere) || caps(tenant).anyMatch(cap -> cap.used() >= cap.limit() / 3 * 2);
     }
 
-    /** All holders, in no order. */
+    /** The holders in no order, and the memory that has none if it is much. */
     public Stream<Holding> holdings() {
-        return systems.values().stream().flatMap(SystemMemory::holdings);
+        List<Holding> all =
+                systems.values().stream().flatMap(SystemMemory::holdings).toList();
+        long rest = used() - all.stream().mapToLong(Holding::bytes).sum();
+        return rest > Math.max(used(), limit() / 2) / 8
+                ? Stream.concat(all.stream(), Stream.of(new Holding(pool.name(), SPARE.of(0, pool.name()), rest)))
+                : all.stream();
     }
 
     void attribute(int tenant, long bytes) {
@@ -148,8 +170,7 @@ public final class PartMemory {
             return "the memory for " + pool.name() + " is nearly full on node " + elsewhere.node() + ", so " + effect
                     + ": " + remedy + ", or raise that node's heap or its cap in memory.parts";
         }
-        boolean isCapped = limit() - used() < lasting.freeInParent();
         return "the memory for " + pool.name() + " is nearly full, so " + effect + ": " + remedy
-                + (isCapped ? ", or raise the cap in memory.parts or memory.tables" : ", or raise the heap");
+                + (isCapped() ? ", or raise the cap in memory.parts or memory.tables" : ", or raise the heap");
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.ports.memory;
 
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,10 @@ public final class SystemMemory {
     /** A holder below this fraction of its part's limit is small, and may always finish its work. */
     private static final int SMALL_HOLDER = 64;
 
+    /** A holder below this fraction of its tenant's bytes in the system is listed with the tenant. */
+    private static final int LISTED_HOLDER = 32;
+
+    private static final String OTHERS_REMEDY = "delete data of the largest holders, which GET /v1/info lists";
     private static final double MEGABYTE = 1e6;
 
     private final String name;
@@ -84,17 +89,24 @@ public final class SystemMemory {
         if (holder.isPresent()) {
             Holder one = holder.get();
             long ofTenant = tenants.getOrDefault(one.tenant(), 0L);
-            if (bytesOf(one) > Math.max(0, HOLDER_FACTOR * room)) {
+            if (bytesOf(one) > holderBound(room, growth, elsewhere)) {
                 return Optional.of(ofHolder(one, bytesOf(one), elsewhere));
             }
             if (ofTenant > Math.max(0, TENANT_FACTOR * room)) {
                 String effect = Holder.of(one.tenant()).describe() + " cannot grow in " + name;
-                return Optional.of(part.describeShortage(effect, Holder.TENANT.remedy(), elsewhere));
+                return Optional.of(part.describeShortage(effect, OTHERS_REMEDY, elsewhere));
             }
         }
         return total.get() >= SYSTEM_FACTOR * room
                 ? Optional.of(ofSystem(elsewhere))
                 : holder.flatMap(one -> part.tenantRefusal(one.tenant(), growth));
+    }
+
+    /** Each further large holder would take eight ninths of the rest, so all of them leave the margin to tiny ones. */
+    private double holderBound(double room, Growth growth, FreeMemory elsewhere) {
+        double margin = (double) part.margin(elsewhere) * (growth == Growth.CHANGE ? CHANGE_FACTOR : 1);
+        double tiny = Math.min(margin / HOLDER_FACTOR, HOLDER_FACTOR * room);
+        return Math.max(0, Math.max(tiny, HOLDER_FACTOR * (room - margin)));
     }
 
     /** Whether {@code holder} may add rows on its way to freeing others, as a poll does. */
@@ -106,7 +118,7 @@ public final class SystemMemory {
                 && !part.isPoolOverdrawn()
                 && ofTenant <= Math.max(TENANT_FACTOR * CHANGE_FACTOR * free, part.limit() / 4.0)
                 && holder.map(this::bytesOf).orElse(0L)
-                        <= Math.max(HOLDER_FACTOR * free, (double) part.limit() / SMALL_HOLDER)
+                        <= Math.max(holderBound(free, Growth.NEW_ITEM, elsewhere), (double) part.limit() / SMALL_HOLDER)
                 && holder.flatMap(one -> part.tenantRefusal(one.tenant(), Growth.CHANGE))
                         .isEmpty();
     }
@@ -122,24 +134,32 @@ public final class SystemMemory {
         boolean isRefusing = part.isShort(elsewhere)
                 && (total.get() >= SYSTEM_FACTOR * free
                         || tenants.values().stream().anyMatch(bytes -> bytes > TENANT_FACTOR * free)
-                        || holders.values().stream().anyMatch(bytes -> bytes > HOLDER_FACTOR * free));
+                        || holders.values().stream()
+                                .anyMatch(bytes -> bytes > holderBound(free, Growth.NEW_ITEM, elsewhere)));
         return isRefusing ? Optional.of(ofSystem(elsewhere)) : Optional.empty();
     }
 
     Stream<Holding> holdings() {
-        return holders.entrySet().stream().map(one -> new Holding(name, one.getKey(), one.getValue()));
+        Map<Holder, Long> all = new HashMap<>(holders);
+        Map<Integer, Long> sums = new HashMap<>();
+        all.forEach((holder, bytes) -> sums.merge(holder.tenant(), bytes, Long::sum));
+        Map<Holder, Long> listed = new HashMap<>();
+        all.forEach((holder, bytes) -> listed.merge(
+                bytes < sums.get(holder.tenant()) / LISTED_HOLDER ? Holder.of(holder.tenant()) : holder,
+                bytes,
+                Long::sum));
+        return listed.entrySet().stream().map(one -> new Holding(name, one.getKey(), one.getValue()));
     }
 
     private String ofHolder(Holder holder, long bytes, FreeMemory elsewhere) {
         String size = String.format(Locale.ROOT, "%.1f MB", bytes / MEGABYTE);
         return part.describeShortage(
                 holder.describe() + " cannot grow beyond its " + size + " in " + name,
-                holder.kind().remedy(),
+                part.isMainCause(bytes, elsewhere) ? holder.kind().remedy() : OTHERS_REMEDY,
                 elsewhere);
     }
 
     private String ofSystem(FreeMemory elsewhere) {
-        return part.describeShortage(
-                "the largest holders in " + name + " cannot grow", "delete data that GET /v1/info lists", elsewhere);
+        return part.describeShortage("the largest holders in " + name + " cannot grow", OTHERS_REMEDY, elsewhere);
     }
 }

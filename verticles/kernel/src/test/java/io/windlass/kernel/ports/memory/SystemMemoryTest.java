@@ -33,7 +33,7 @@ class SystemMemoryTest {
 
         assertEquals(
                 Optional.of("the memory for queue is nearly full, so topic \"mail\" cannot grow beyond its"
-                        + " 801.0 MB in queue: purge it, or raise the heap"),
+                        + " 787.0 MB in queue: purge it, or raise the heap"),
                 refusal(queue, MAIL, Growth.NEW_ITEM));
         assertTrue(refusal(queue, MAIL, Growth.CHANGE).isEmpty());
         assertTrue(refusal(queue, TOPIC.of(0, "orders"), Growth.NEW_ITEM).isEmpty());
@@ -59,6 +59,26 @@ class SystemMemoryTest {
 
         assertTrue(queue.part().free() > 0);
         assertTrue(queue.hasReserve(Optional.of(MAIL), FreeMemory.UNLIMITED));
+    }
+
+    @Test
+    void holdersThatFillOneAfterAnotherLeaveRoomAndAreNotToldToDeleteThemselves() {
+        for (String name : List.of("a", "b", "c", "d", "e")) {
+            fill(queue, any -> TOPIC.of(0, name), Growth.NEW_ITEM);
+        }
+
+        assertTrue(refusal(queue, MAIL, Growth.NEW_ITEM).isEmpty());
+        assertTrue(
+                refusal(queue, TOPIC.of(0, "c"), Growth.NEW_ITEM).orElseThrow().contains("GET /v1/info"));
+    }
+
+    @Test
+    void smallHoldersAreListedAsTheirTenant() {
+        IntStream.range(0, 100).forEach(n -> queue.charge(TOPIC.of(7, "t" + n), MEGABYTE));
+
+        assertEquals(
+                List.of(new Holding("queue", Holder.of(7), 100 * MEGABYTE)),
+                queue.part().holdings().toList());
     }
 
     @Test
