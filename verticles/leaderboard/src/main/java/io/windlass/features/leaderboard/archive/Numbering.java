@@ -18,7 +18,7 @@ public final class Numbering {
     private final Records<Long, NumbersPassed> counts;
     private final long highest;
 
-    /** The numbers given or skipped in all laps. Until a row is freed, the count of the rows stands for it. */
+    /** The numbers given or skipped in all laps. Until freeing begins, the count of the rows stands for it. */
     record NumbersPassed(long highest, long count) {}
 
     /** Each table has another {@code highest} number. */
@@ -41,7 +41,7 @@ public final class Numbering {
     /** Returns the first of {@code width} consecutive numbers, whose rows the event must add. */
     public long take(int width) {
         long before = skip(width);
-        if (hasFreed()) {
+        if (mayHaveFreed()) {
             counts.put(new NumbersPassed(highest, before + width));
         }
         return before % highest + 1;
@@ -52,13 +52,18 @@ public final class Numbering {
         return passed() == 0;
     }
 
-    /** Whether a row was ever freed. */
-    public boolean hasFreed() {
+    /** Whether freeing has begun, which proves that the partition writes format 5. */
+    public boolean mayHaveFreed() {
         return counts.contains(highest);
     }
 
-    void free(long number) {
+    /** Called by events of format 5 only. */
+    public void beginFreeing() {
         counts.put(new NumbersPassed(highest, passed()));
+    }
+
+    void free(long number) {
+        beginFreeing();
         rows.remove(Key.of(number));
     }
 

@@ -66,6 +66,9 @@ public record Leaderboard(
     /** Scores are copied to the partitions of their ranges. Since format 4. */
     public static final int RANGED = 16;
 
+    /** The Redis port opened it, and no report or setting has reached it. Since format 5. */
+    public static final int REDIS_ONLY = 32;
+
     /** Marks the result of {@link #twin}; never stored. */
     private static final int TWIN = 256;
 
@@ -193,6 +196,18 @@ public record Leaderboard(
 
     /** Returns a copy with one more flag. */
     public Leaderboard flagged(int flag) {
+        return withFlags(flags | flag);
+    }
+
+    public Leaderboard without(int flag) {
+        return withFlags(flags & ~flag);
+    }
+
+    public boolean isRedisOnly() {
+        return (flags & REDIS_ONLY) != 0;
+    }
+
+    private Leaderboard withFlags(int others) {
         return new Leaderboard(
                 number,
                 tenant,
@@ -203,7 +218,7 @@ public record Leaderboard(
                 endsAtNanos,
                 resetReference,
                 revokedAt,
-                flags | flag);
+                others);
     }
 
     public boolean isClaimed() {

@@ -42,7 +42,10 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
             Leaderboard.Rules rules = new Leaderboard.Rules(
                     cause.operator().orElse(old.operator()), cause.tie().orElse(old.tie()), old.by());
             Lifecycle lifecycle = state.lifecycle();
-            lifecycle.put(row.with(rules), cause.reset().orElse(state.resetOf(row)), endsAtNanos);
+            lifecycle.put(
+                    row.with(rules).without(Leaderboard.REDIS_ONLY),
+                    cause.reset().orElse(state.resetOf(row)),
+                    endsAtNanos);
             cause.zone().ifPresent(zone -> lifecycle.setZone(row, zone));
             lifecycle.count(row, false, 0);
         }

@@ -77,7 +77,7 @@ public final class BoardIndex implements RowFollower {
         return withPast;
     }
 
-    /** The leaderboards without members that nobody {@linkplain Members#isOwned owns}, the longest empty first. */
+    /** The leaderboards without members that are mere Redis keys, the longest empty first. */
     Set<Long> emptyKeys() {
         settled();
         return emptyKeys;
@@ -125,7 +125,7 @@ public final class BoardIndex implements RowFollower {
             board.ifPresent(row -> deleted.add(row.number()));
         } else if (state.season(season).ordinal() > 1) {
             withPast.add(board.get().number());
-        } else if (state.view().size(board.get()) == 0 && !new Members(state, board).isOwned()) {
+        } else if (state.view().size(board.get()) == 0 && DropEmptyKeys.isMereKey(state, board.get())) {
             emptyKeys.add(board.get().number());
         } else {
             emptyKeys.remove(board.get().number());

@@ -19,6 +19,10 @@ import java.util.Set;
 /**
  * Deletes the leaderboards of Redis keys that have lost their members. Programs go on to use such a one over HTTP,
  * so its ranks read as empty there, and a write opens it again. Sent by the node, perhaps more than once.
+ *
+ * <p>Older formats do not store who has opened or written a leaderboard, so theirs all stay. Their events must leave
+ * the same rows as ever, so new keys are marked only after an event of format 5: this one without numbers, at the
+ * latest.
  */
 @Message(value = 0x0251, format = 5)
 public record DropEmptyKeys(List<Long> numbers) implements LeaderboardCommand, FreesSpace {
@@ -28,8 +32,19 @@ public record DropEmptyKeys(List<Long> numbers) implements LeaderboardCommand, F
 
     private static final int PER_POLL = 1_000;
 
+    /** A partition with no more leaderboards than this need not mark its keys. */
+    private static final int UNMARKED = 100;
+
+    /** Whether a leaderboard is known to have no event ids, revocations, settings or past seasons. */
+    static boolean isMereKey(Leaderboards state, Leaderboard row) {
+        return row.isRedisOnly() && row.revokedAt() == 0 && !new Members(state, Optional.of(row)).isOwned();
+    }
+
     /** Drops all but the {@code kept} newest. Reads committed rows only. */
     static List<Command<Leaderboards>> due(Leaderboards state, int kept) {
+        if (!state.freed.boardNumbers.mayHaveFreed() && state.index.next(Math.min(kept, UNMARKED) + 1L) != 0) {
+            return List.of(new DropEmptyKeys(List.of()));
+        }
         Set<Long> empty = state.index.emptyKeys();
         return empty.size() <= kept
                 ? List.of()
@@ -80,12 +95,10 @@ public record DropEmptyKeys(List<Long> numbers) implements LeaderboardCommand, F
         List<Long> dropped = numbers.stream()
                 .distinct()
                 .filter(number -> state.numbered(number)
-                        .filter(row -> !row.isDeleted()
-                                && !new Members(state, Optional.of(row)).isOwned()
-                                && draft.isEmpty(row))
+                        .filter(row -> !row.isDeleted() && isMereKey(state, row) && draft.isEmpty(row))
                         .isPresent())
                 .toList();
-        return dropped.isEmpty()
+        return dropped.isEmpty() && state.freed.boardNumbers.mayHaveFreed()
                 ? Outcome.answered(Answer.done())
                 : Outcome.logged(new EmptyKeysDropped(new DropEmptyKeys(dropped)));
     }
@@ -94,6 +107,7 @@ public record DropEmptyKeys(List<Long> numbers) implements LeaderboardCommand, F
     record EmptyKeysDropped(DropEmptyKeys cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
+            state.freed.boardNumbers.beginFreeing();
             for (long number : cause.numbers) {
                 state.lifecycle().delete(state.leaderboard(number).flagged(Leaderboard.DROPPED));
             }

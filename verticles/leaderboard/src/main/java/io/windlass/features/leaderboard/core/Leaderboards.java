@@ -312,6 +312,9 @@ public final class Leaderboards implements ChannelState {
     /** Stores a member's new points and records the event id, if any. */
     void score(Scored event, long sequence) {
         Leaderboard leaderboard = leaderboard(event.leaderboard());
+        if (leaderboard.isRedisOnly()) {
+            leaderboards.put(leaderboard.without(Leaderboard.REDIS_ONLY));
+        }
         place(leaderboard, event.member(), event.user(), event.after(), sequence);
         // Event ids are deduplicated across seasons, so remove the season from the key.
         Id128 player = Leaderboard.member(event.member(), leaderboard.season());
@@ -326,6 +329,9 @@ public final class Leaderboards implements ChannelState {
         Optional<Leaderboard> found = find(name);
         if (found.isEmpty()) {
             lifecycle.open(new OpenLeaderboard(command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""), moment);
+            if (freed.boardNumbers.mayHaveFreed()) {
+                leaderboards.put(find(name).orElseThrow().flagged(Leaderboard.REDIS_ONLY));
+            }
             found = find(name);
         }
         Leaderboard leaderboard = found.orElseThrow();

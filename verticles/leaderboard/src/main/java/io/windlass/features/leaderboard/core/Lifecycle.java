@@ -274,10 +274,13 @@ public final class Lifecycle {
             return state.leaderboard(number);
         }
         long season = beginSeason(flags, 1, 0, moment);
+        // DEL deletes a large key and opens it again.
+        int inherited = lastNamed(name).map(Leaderboard::flags).orElse(0) & Leaderboard.REDIS_ONLY;
         Optional<NamedRow> first = names.find(Key.of(name));
         first.ifPresentOrElse(
                 row -> successors.put(new Successor(row.handle(), number)),
                 () -> names.add(new NamedRow(name, number)));
+        int recreated = first.isPresent() || state.freed.boardNumbers.mayHaveFreed() ? Leaderboard.RECREATED : 0;
         leaderboards.put(new Leaderboard(
                 number,
                 command.tenant(),
@@ -288,7 +291,7 @@ public final class Lifecycle {
                 endNanos,
                 command.reset().isEmpty() ? 0 : state.store(command.reset()),
                 0,
-                flags | (first.isPresent() || state.freed.boardNumbers.hasFreed() ? Leaderboard.RECREATED : 0)));
+                flags | inherited | recreated));
         return state.leaderboard(number);
     }
 

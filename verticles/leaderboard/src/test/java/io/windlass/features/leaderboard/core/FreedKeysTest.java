@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.leaderboard.archive.Laps;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.kernel.answer.Answer;
@@ -17,7 +18,10 @@ import io.windlass.kernel.rule.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys that have expired or were emptied leave memory, and their old events keep their meaning. */
 class FreedKeysTest {
@@ -42,21 +46,42 @@ class FreedKeysTest {
 
     @Test
     void aKeyThatWasEmptiedLongAgoIsFreedAndStillServedOverHttp() {
-        for (int i = 0; i < 1_010; i++) {
-            String key = i == 0 ? "race" : "match" + i;
-            add(key);
-            live.submit(new RemoveMembers(0, key, List.of(Player.of(0, key, "ann"))));
-            live.commitAll();
-        }
-        boards.settle();
+        addAndEmpty("early", 101);
+        add("race");
+        empty("race");
+        addAndEmpty("match", 1_010);
         boards.age();
-        assertEquals(1_000, boards.rows().get("leaderboards"));
+        assertEquals(1_101, boards.rows().get("leaderboards"));
         assertEquals(List.of("0"), values(boards.call("GET", ""), "total"));
         boards.call("POST", "/scores", "user", "bob", "delta", 2L, "event_id", "e", "name", "Bob");
         assertEquals(List.of("Bob"), values(boards.call("GET", ""), "name"));
         boards.call("DELETE", "");
         boards.settle();
         assertEquals("leaderboard-not-found {}", boards.call("POST", "/scores", "user", "bob", "delta", 2L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, true"})
+    void anEmptyLeaderboardThatHttpHasOpenedOrWrittenStays(boolean isOfFormat3, boolean hasReport) {
+        if (isOfFormat3) {
+            live.fallBack(true);
+            boards.open();
+            live.fallBack(false);
+        }
+        addAndEmpty("early", 101);
+        add("race");
+        Object[] report = {"user", "ann", "delta", 2L, "event_id", "e"};
+        if (hasReport) {
+            boards.call("POST", "/scores", report);
+        }
+        empty("race");
+        Leaderboard before = live.decided().find(BoardKeys.name(0, "race")).orElseThrow();
+
+        addAndEmpty("match", 1_010);
+
+        assertEquals(Optional.of(before), live.decided().find(BoardKeys.name(0, "race")));
+        boards.call("POST", "/scores", report);
+        assertEquals(List.of(hasReport ? "0" : "1"), values(boards.call("GET", ""), "total"));
     }
 
     @Test
@@ -113,5 +138,18 @@ class FreedKeysTest {
 
     private void add(String key) {
         live.submit(new PutScores(0, 0, key, List.of(new PutScores.Entry(Player.of(0, key, "ann"), 1))));
+    }
+
+    private void empty(String key) {
+        live.submit(new RemoveMembers(0, key, List.of(Player.of(0, key, "ann"))));
+        live.commitAll();
+    }
+
+    private void addAndEmpty(String prefix, int keys) {
+        for (int i = 0; i < keys; i++) {
+            add(prefix + i);
+            empty(prefix + i);
+        }
+        boards.settle();
     }
 }
