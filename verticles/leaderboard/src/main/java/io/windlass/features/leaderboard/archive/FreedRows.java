@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public final class FreedRows {
     private static final RowType<long[]> LISTS = AgeingLists.table("leaderboard-freed");
-    public static final List<RowType<?>> TABLES = List.of(Numbering.ROWS, LISTS);
+    public static final List<RowType<?>> TABLES = List.of(Numbering.ROWS, LISTS, SpreadLog.GAPS);
 
     private static final long BOARD = 1;
     private static final long SEASON = 2;
@@ -66,6 +66,9 @@ public final class FreedRows {
                 .u32(name.seasons);
         lists.add(new Id128(BOARD, row.number()), boardNumbers.lap(row.number()), entry, sequence);
         freeSeason(row.season(), sequence);
+        if (row.isRanged()) {
+            freeSeason(row.twin().season(), sequence);
+        }
         texts.remove(row.idReference());
         boardNumbers.free(row.number());
     }
@@ -89,7 +92,8 @@ public final class FreedRows {
     }
 
     /** Notes the flags of the last leaderboard with a name. Called by events only. */
-    public void freeName(Id128 name, long timesFreed, int flags, long sequence) {
+    public void freeName(Id128 name, long timesFreed, Leaderboard last, long sequence) {
+        int flags = last.flags() | (last.rules().isSpread() ? Leaderboard.WAS_SPREAD : 0);
         lists.add(name, timesFreed, new Sink(1).u8(flags), sequence);
     }
 

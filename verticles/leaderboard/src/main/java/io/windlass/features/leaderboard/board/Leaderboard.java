@@ -69,6 +69,9 @@ public record Leaderboard(
     /** The Redis port opened it, and no report or setting has reached it. Since format 5. */
     public static final int REDIS_ONLY = 32;
 
+    /** Only the flags of a freed name have this. */
+    public static final int WAS_SPREAD = 128;
+
     /** Marks the result of {@link #twin}; never stored. */
     private static final int TWIN = 256;
 

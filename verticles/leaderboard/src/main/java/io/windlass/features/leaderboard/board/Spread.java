@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.board;
 
-import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowType;
 
 /**
@@ -12,7 +11,12 @@ import io.windlass.kernel.table.RowType;
 public record Spread(long number, long leaderboard) {
     public static final RowType<Spread> ROWS = new Layout();
 
-    private static final class Layout implements NumberedRowType<Spread> {
+    private static final class Layout implements RowType<Spread> {
+        @Override
+        public int keyWords() {
+            return 1;
+        }
+
         @Override
         public String name() {
             return "leaderboards-spread";

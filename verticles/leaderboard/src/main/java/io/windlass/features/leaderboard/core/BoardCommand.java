@@ -1,8 +1,10 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.features.leaderboard.season.Season;
@@ -21,6 +23,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The commands that change an existing leaderboard as a whole. */
@@ -236,6 +239,44 @@ public sealed interface BoardCommand extends LeaderboardCommand {
 
         Answer answer() {
             return Answer.done(new BoardAnswers.DeletedSeason(id, season));
+        }
+    }
+
+    /**
+     * Stands for the changes {@code first} to {@code last}, whose leaderboards the lowest partition has freed.
+     *
+     * @param kept the earlier openings that it still has. The leaderboards of all others are deleted.
+     * @param newest its newest number, which is not below those of these deletions
+     */
+    @Message(value = 0x0258, format = 5)
+    record SkipChanges(long first, long last, List<Long> kept, long newest) implements LeaderboardCommand, FreesSpace {
+        static SkipChanges of(SpreadLog lowest, long first, long last) {
+            List<Long> kept = lowest.openings()
+                    .map(Spread::number)
+                    .takeWhile(number -> number < first)
+                    .toList();
+            return new SkipChanges(first, last, kept, lowest.count());
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            Lifecycle lifecycle = state.lifecycle();
+            // An earlier alignment may have brought some of the changes.
+            long nearest = Math.max(first, Math.min(last, lifecycle.spreadCount() + 1));
+            return lifecycle
+                    .outOfTurn(nearest)
+                    .orElseGet(() -> Outcome.logged(new BoardEvent.ChangesSkipped(deleted(lifecycle), this)));
+        }
+
+        private List<Long> deleted(Lifecycle lifecycle) {
+            Set<Long> staying = Set.copyOf(kept);
+            return lifecycle
+                    .spread
+                    .openings()
+                    .filter(opening -> !staying.contains(opening.number()))
+                    .flatMap(opening -> lifecycle.spread(opening.number()).stream())
+                    .map(Leaderboard::number)
+                    .toList();
         }
     }
 }

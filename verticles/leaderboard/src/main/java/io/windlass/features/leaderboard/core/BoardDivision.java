@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.features.leaderboard.archive.ArchivedSeason;
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
+import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
@@ -46,7 +47,7 @@ public final class BoardDivision {
                         Season.ROWS,
                         ClosedSeason.ROWS,
                         Profiles.Erasure.ROWS)
-                .copied(Lifecycle.Successor.ROWS, Lifecycle.SpreadChange.ROWS, Lifecycle.SeasonTie.ROWS)
+                .copied(Lifecycle.Successor.ROWS, SpreadLog.CHANGES, Lifecycle.SeasonTie.ROWS)
                 .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .inherited(Ranges.SeasonTotal.ROWS)

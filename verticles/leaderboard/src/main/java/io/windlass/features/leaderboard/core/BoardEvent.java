@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.DescribedEvent;
@@ -8,6 +9,7 @@ import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -146,6 +148,28 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
             return season == 0 ? List.of() : List.of(LeaderboardDocuments.deleted(cause, (int) cause.season()));
+        }
+    }
+
+    /** Changes of freed leaderboards were skipped, and those that this partition still had were deleted. */
+    @Message(value = 0x02D8, format = 5)
+    record ChangesSkipped(List<Long> deleted, BoardCommand.SkipChanges cause)
+            implements BoardEvent, RecordEvent<Leaderboards> {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            deleted.forEach(number -> state.lifecycle().delete(state.leaderboard(number)));
+            state.lifecycle().spread.skipTo(cause.last());
+        }
+
+        @Override
+        public List<Notice> notices(Leaderboards committed, Moment moment) {
+            List<Notice> notices = new ArrayList<>();
+            for (long number : deleted) {
+                FreedRows.BoardName board = committed.freed.board(number, moment);
+                var deletion = new BoardCommand.DeleteLeaderboard(board.tenant(), board.id(), cause.last());
+                notices.addAll(new LeaderboardDeleted(number, deletion).notices(committed, moment));
+            }
+            return notices;
         }
     }
 }

@@ -65,7 +65,7 @@ public final class BoardIndex implements RowFollower {
                 .or(() -> state.past.archive.find(season).map(ArchivedSeason::leaderboard));
     }
 
-    /** The deleted leaderboards, the oldest first. The caller removes those that it has finished. */
+    /** The deleted leaderboards, the oldest first. */
     Set<Long> deleted() {
         settled();
         return deleted;

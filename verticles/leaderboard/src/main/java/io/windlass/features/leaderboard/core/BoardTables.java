@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.archive.SeasonArchive;
+import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
@@ -29,7 +30,7 @@ public final class BoardTables {
                 Leaderboards.EVENTS,
                 Lifecycle.Successor.ROWS,
                 Lifecycle.Zone.ROWS,
-                Lifecycle.SpreadChange.ROWS,
+                SpreadLog.CHANGES,
                 Remains.Rest.ROWS,
                 Profiles.PlayerName.ROWS,
                 Profiles.ScoreMetadata.ROWS,

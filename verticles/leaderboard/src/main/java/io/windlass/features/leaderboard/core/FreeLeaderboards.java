@@ -14,12 +14,14 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Frees the rows of deleted leaderboards that {@link Remains} has left. Sent by the node, perhaps more
- * than once. A spread leaderboard keeps its row and one season, from which other partitions copy its changes.
+ * than once. A partition that has missed changes of a freed leaderboard gets {@link BoardCommand.SkipChanges}.
  */
 @Message(value = 0x0250, format = 5)
 record FreeLeaderboards(List<Long> numbers) implements LeaderboardCommand, FreesSpace {
@@ -34,11 +36,7 @@ record FreeLeaderboards(List<Long> numbers) implements LeaderboardCommand, Frees
         for (int met = 0; met < PER_POLL && deleted.hasNext(); met++) {
             Leaderboard row = state.leaderboard(deleted.next());
             if (!state.remains().isClearing(row) && !state.winners().isAnnouncing(row)) {
-                if (isDue(state, row)) {
-                    ready.add(row.number());
-                } else {
-                    deleted.remove();
-                }
+                ready.add(row.number());
             }
         }
         List<Command<Leaderboards>> due = new ArrayList<>();
@@ -49,9 +47,7 @@ record FreeLeaderboards(List<Long> numbers) implements LeaderboardCommand, Frees
     }
 
     private static boolean isDue(Leaderboards state, Leaderboard row) {
-        return row.isDeleted()
-                && !state.remains().isClearing(row)
-                && (!row.rules().isSpread() || state.seasons(row, 2).size() > 1);
+        return row.isDeleted() && !state.remains().isClearing(row);
     }
 
     @Override
@@ -77,6 +73,7 @@ record FreeLeaderboards(List<Long> numbers) implements LeaderboardCommand, Frees
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             int room = SEASONS_PER_EVENT;
+            Set<Long> spread = new HashSet<>();
             for (FreedBoard board : boards) {
                 Leaderboard row = state.leaderboard(board.number);
                 for (Season season : state.seasons(row, room + 1)) {
@@ -85,14 +82,19 @@ record FreeLeaderboards(List<Long> numbers) implements LeaderboardCommand, Frees
                         room--;
                     }
                 }
-                if (!row.rules().isSpread() && state.season(row.season()).before() == 0) {
+                if (state.seasons(row, 2).size() == 1) {
                     Id128 name = BoardKeys.name(row.tenant(), state.idOf(row));
                     if (state.lifecycle().releaseName(name, row.number())) {
-                        state.freed.freeName(name, board.timesFreed, row.flags(), moment.sequence());
+                        state.freed.freeName(name, board.timesFreed, row, moment.sequence());
+                    }
+                    if (row.rules().isSpread()) {
+                        spread.add(row.number());
+                        state.ranges.free(row);
                     }
                     state.freed.freeBoard(row, moment.sequence());
                 }
             }
+            state.lifecycle().spread.free(spread);
         }
     }
 }

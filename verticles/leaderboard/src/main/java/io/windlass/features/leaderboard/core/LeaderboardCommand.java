@@ -15,6 +15,7 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 PurgeMembers,
                 BoardCommand,
                 BoardCommand.CreateLeaderboard,
+                BoardCommand.SkipChanges,
                 PlayerCommand,
                 Remains.ClearRemains,
                 FreeLeaderboards,

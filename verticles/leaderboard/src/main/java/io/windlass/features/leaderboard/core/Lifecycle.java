@@ -1,6 +1,8 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.archive.SpreadLog;
+import io.windlass.features.leaderboard.archive.SpreadLog.SpreadChange;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
@@ -21,24 +23,24 @@ import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Opens, changes and deletes the leaderboards of a partition, and ends their seasons. */
 public final class Lifecycle {
+    final SpreadLog spread;
+
     private final Leaderboards state;
     private final Rows<Leaderboard> leaderboards;
     private final Rows<NamedRow> names;
-    private final Rows<Spread> spread;
     private final Rows<Season> seasons;
     private final Rows<ClosedSeason> closedSeasons;
     private final Records<Long, Successor> successors;
     private final Records<Long, Zone> zones;
-    private final Records<Long, SpreadChange> changes;
     private final Records<Long, SeasonTie> ties;
     private final ByteStore bytes;
 
@@ -59,27 +61,15 @@ public final class Lifecycle {
         static final RecordTable<Long, Zone> ROWS = RecordTable.of("leaderboard-zones", Long.class, Zone.class);
     }
 
-    /**
-     * The meaning of a {@link Spread} row that is no opening: a deletion, the end of a season, or
-     * else new settings.
-     *
-     * @param endedSeason the ordinal of the season that has ended or was deleted, or 0
-     */
-    record SpreadChange(long number, boolean isDeletion, long endedSeason) {
-        static final RecordTable<Long, SpreadChange> ROWS =
-                RecordTable.of("leaderboard-spread-changes", Long.class, SpreadChange.class);
-    }
-
     Lifecycle(Leaderboards state, TableSource source) {
         this.state = state;
         this.leaderboards = source.rows(Leaderboard.ROWS);
         this.names = source.rows(Leaderboards.NAMES);
-        this.spread = source.rows(Spread.ROWS);
+        this.spread = new SpreadLog(source);
         this.seasons = source.rows(Season.ROWS);
         this.closedSeasons = source.rows(ClosedSeason.ROWS);
         this.successors = Successor.ROWS.in(source);
         this.zones = Zone.ROWS.in(source);
-        this.changes = SpreadChange.ROWS.in(source);
         this.ties = SeasonTie.ROWS.in(source);
         this.bytes = source.bytes();
     }
@@ -99,7 +89,10 @@ public final class Lifecycle {
         return state.sets().hasSeveralWriters()
                 && lastNamed(name)
                         .map(row -> row.isDeleted() && row.rules().isSpread() != isSpread)
-                        .orElseGet(() -> isSpread && state.freed.flagsOf(name).isPresent());
+                        .or(() -> state.freed
+                                .flagsOf(name)
+                                .map(flags -> ((flags & Leaderboard.WAS_SPREAD) != 0) != isSpread))
+                        .orElse(false);
     }
 
     /** The newest leaderboard with a name, even a deleted one, unless it is freed. */
@@ -160,18 +153,20 @@ public final class Lifecycle {
         return spread.count();
     }
 
-    /** The leaderboard of a numbered change. */
-    Leaderboard spread(long number) {
-        return state.leaderboard(spread.word(number, 1));
+    /** The leaderboard of a numbered change, unless it is deleted. */
+    Optional<Leaderboard> spread(long number) {
+        return spread.find(number)
+                .map(row -> state.leaderboard(row.leaderboard()))
+                .filter(row -> !row.isDeleted());
     }
 
     /** The number of a spread leaderboard's opening, which is the same in all partitions. */
     long opening(Leaderboard row) {
-        long number = 1;
-        while (spread.word(number, 1) != row.number()) {
-            number++;
-        }
-        return number;
+        return spread.all()
+                .filter(one -> one.leaderboard() == row.number())
+                .findFirst()
+                .orElseThrow()
+                .number();
     }
 
     /** The table of the spread leaderboards, for edges. */
@@ -184,26 +179,34 @@ public final class Lifecycle {
     }
 
     private List<Id128> spreadNames(Predicate<Leaderboard> isWanted) {
-        return LongStream.rangeClosed(1, spread.count())
-                .mapToObj(this::spread)
+        return spread.openings()
+                .map(opening -> state.leaderboard(opening.leaderboard()))
                 .filter(row -> !row.isDeleted() && isWanted.test(row))
                 .map(row -> BoardKeys.name(row.tenant(), state.idOf(row)))
-                .distinct()
                 .toList();
     }
 
     /** Returns, in order, the commands that repeat the changes numbered above {@code after}. */
     public List<Command<Leaderboards>> spreadChanges(long after) {
-        return LongStream.rangeClosed(after + 1, spread.count())
-                .mapToObj(this::copy)
-                .toList();
+        List<Command<Leaderboards>> commands = new ArrayList<>();
+        long next = after + 1;
+        for (Spread change : spread.all().filter(one -> one.number() > after).toList()) {
+            if (change.number() > next) {
+                commands.add(BoardCommand.SkipChanges.of(spread, next, change.number() - 1));
+            }
+            commands.add(copy(change.number(), state.leaderboard(change.leaderboard())));
+            next = change.number() + 1;
+        }
+        if (next <= spread.count()) {
+            commands.add(BoardCommand.SkipChanges.of(spread, next, spread.count()));
+        }
+        return List.copyOf(commands);
     }
 
     /** Copies have the newest settings, so the last one leads to those. */
-    private Command<Leaderboards> copy(long number) {
-        Leaderboard row = spread(number);
+    private Command<Leaderboards> copy(long number, Leaderboard row) {
         String id = state.idOf(row);
-        Optional<SpreadChange> change = changes.find(number);
+        Optional<SpreadChange> change = spread.change(number);
         if (change.isEmpty()) {
             OpenLeaderboard opening = new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
             var creation = new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row));
@@ -212,13 +215,15 @@ public final class Lifecycle {
                             creation, state.ranges.division(row).orElseThrow(), Optional.of(row.openedAtNanos()))
                     : creation.inOldestFormat();
         }
-        if (change.get().isDeletion) {
-            return change.get().endedSeason > 0
-                    ? new BoardCommand.DeleteSeason(row.tenant(), id, number, change.get().endedSeason)
+        if (change.get().isDeletion()) {
+            return change.get().endedSeason() > 0
+                    ? new BoardCommand.DeleteSeason(
+                            row.tenant(), id, number, change.get().endedSeason())
                     : new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
         }
-        return change.get().endedSeason > 0
-                ? new BoardCommand.EndSeason(row.tenant(), id, number, change.get().endedSeason)
+        return change.get().endedSeason() > 0
+                ? new BoardCommand.EndSeason(
+                        row.tenant(), id, number, change.get().endedSeason())
                 : new BoardCommand.ChangeLeaderboard(
                         row.tenant(),
                         id,
@@ -245,9 +250,7 @@ public final class Lifecycle {
     /** Gives a change the next number if its leaderboard is spread. */
     void count(Leaderboard row, boolean isDeletion, long endedSeason) {
         if (row.rules().isSpread()) {
-            long number = spread.count() + 1;
-            spread.put(new Spread(number, row.number()));
-            changes.put(new SpreadChange(number, isDeletion, endedSeason));
+            spread.addChange(row.number(), isDeletion, endedSeason);
         }
     }
 
@@ -267,7 +270,7 @@ public final class Lifecycle {
         Optional<Leaderboard> existing = state.find(name);
         long number = existing.map(Leaderboard::number).orElseGet(() -> state.freed.boardNumbers.take(1));
         if (command.spread() > 0) {
-            spread.put(new Spread(command.spread(), number));
+            spread.addOpening(command.spread(), number);
         }
         if (existing.isPresent()) {
             leaderboards.put(existing.get().with(command.rules()));
@@ -370,8 +373,9 @@ public final class Lifecycle {
     /** Whether a season of a spread leaderboard has yet to begin in this partition. */
     boolean awaits(long opening, long ordinal) {
         return opening > spreadCount()
-                || (!spread(opening).isDeleted()
-                        && state.season(spread(opening).season()).ordinal() < ordinal);
+                || spread(opening)
+                        .filter(row -> state.season(row.season()).ordinal() < ordinal)
+                        .isPresent();
     }
 
     Tie tie(Leaderboard row, long season) {

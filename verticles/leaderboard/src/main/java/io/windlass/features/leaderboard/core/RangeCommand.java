@@ -85,8 +85,10 @@ public sealed interface RangeCommand extends LeaderboardCommand {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.channels().receive(cause.arrival);
-            state.inSeason(state.lifecycle().spread(cause.opening), cause.season)
-                    .filter(row -> !row.isDeleted() && !state.past.isArchived(row.season()))
+            state.lifecycle()
+                    .spread(cause.opening)
+                    .flatMap(row -> state.inSeason(row, cause.season))
+                    .filter(row -> !state.past.isArchived(row.season()))
                     .ifPresent(row -> state.ranges.store(row, cause));
         }
     }

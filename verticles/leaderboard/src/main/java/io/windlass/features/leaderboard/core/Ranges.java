@@ -202,4 +202,10 @@ public final class Ranges {
                                 Optional.of(copy.profile().name()),
                                 Optional.of(copy.profile().metadata())));
     }
+
+    /** Frees the rows of a deleted leaderboard that has one season left. */
+    void free(Leaderboard row) {
+        boards.removeIfPresent(row.number());
+        totals.removeIfPresent(row.season());
+    }
 }

@@ -34,6 +34,9 @@ public record SpreadCauses(List<Causes.Log<Leaderboards>> group) implements Caus
         if (cause instanceof BoardCommand.CreateLeaderboard creation) {
             return creation.opening().spread();
         }
+        if (cause instanceof BoardCommand.SkipChanges skip) {
+            return skip.newest();
+        }
         if (cause instanceof OpenLeaderboard opening) {
             return opening.spread();
         }
