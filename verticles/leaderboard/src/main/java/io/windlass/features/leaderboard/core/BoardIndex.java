@@ -24,6 +24,7 @@ public final class BoardIndex implements RowFollower {
     private static final int ENTRY_BYTES = 72;
 
     private final Leaderboards state;
+    private final Rows<Leaderboard> boards;
     private final Rows<ClosedSeason> closed;
     private final NavigableSet<Long> numbers = new TreeSet<>();
     private final Map<Long, Long> bySeason = new HashMap<>();
@@ -34,20 +35,40 @@ public final class BoardIndex implements RowFollower {
     /** The seasons whose leaderboard or size has changed in this frame. */
     private Set<Long> changed = new LinkedHashSet<>();
 
+    /** The uncommitted keys that a draft has added to its numbers. */
+    private int seen;
+
     BoardIndex(Leaderboards state, TableSource source) {
         this.state = state;
+        this.boards = source.rows(Leaderboard.ROWS);
         this.closed = source.rows(ClosedSeason.ROWS);
     }
 
     /** The leaderboards from a number on, deleted ones included, read on demand. */
     public Stream<Leaderboard> from(long number) {
-        return Stream.iterate(numbers.ceiling(number), Objects::nonNull, numbers::higher)
+        return Stream.iterate(next(number), one -> one != 0, one -> next(one + 1))
                 .map(state::leaderboard);
     }
 
     /** The lowest number of a leaderboard from {@code number} on, or 0. */
     public long next(long number) {
-        return Objects.requireNonNullElse(numbers.ceiling(number), 0L);
+        if (!state.drafts().isDraft()) {
+            return Objects.requireNonNullElse(numbers.ceiling(number), 0L);
+        }
+        // A draft follows no rows: it has the committed numbers and those written since.
+        for (List<Key> keys = boards.uncommitted(); seen < keys.size(); seen++) {
+            numbers.add(keys.get(seen).first());
+        }
+        return Stream.of(numbers, state.drafts().committed().index.numbers)
+                .flatMap(set -> firstPresent(set, number).stream())
+                .min(Long::compare)
+                .orElse(0L);
+    }
+
+    private Optional<Long> firstPresent(NavigableSet<Long> set, long from) {
+        return Stream.iterate(set.ceiling(from), Objects::nonNull, set::higher)
+                .filter(number -> boards.contains(Key.of(number)))
+                .findFirst();
     }
 
     /** The number of the leaderboard that has a season or a twin. */
