@@ -10,13 +10,13 @@ final class FrozenBytes {
             new FrozenChunks.Layout<>(byte[]::new, Byte.BYTES, CommittedBytes.CHUNK);
 
     private final FrozenChunks<byte[]> chunks;
-    private final int[] dropped;
+    private final SparseChunk[] sparse;
     private final long end;
 
-    /** {@code dropped} has the size of the one free room of each chunk that is null, and 0 for the others. */
-    FrozenBytes(byte[][] chunks, int[] dropped, long end) {
+    /** {@code sparse} has each chunk that is null in {@code chunks}. */
+    FrozenBytes(byte[][] chunks, SparseChunk[] sparse, long end) {
         this.chunks = new FrozenChunks<>(LAYOUT, chunks, end);
-        this.dropped = dropped;
+        this.sparse = sparse;
         this.end = end;
     }
 
@@ -31,8 +31,13 @@ final class FrozenBytes {
     }
 
     private byte[] read(long at, int count) {
+        int chunk = (int) (at / CommittedBytes.CHUNK);
+        int offset = (int) (at % CommittedBytes.CHUNK);
+        if (sparse[chunk] != null) {
+            return sparse[chunk].read(offset, count);
+        }
         byte[] bytes = new byte[count];
-        chunks.read((int) (at / CommittedBytes.CHUNK), (int) (at % CommittedBytes.CHUNK), bytes, 0, count);
+        chunks.read(chunk, offset, bytes, 0, count);
         return bytes;
     }
 
@@ -59,12 +64,13 @@ final class FrozenBytes {
         byte[] content = new byte[count];
         for (int at = 0; at < count; at += CommittedBytes.CHUNK) {
             int chunk = (int) ((from + at) / CommittedBytes.CHUNK);
-            if (dropped[chunk] > 0) {
-                CommittedBytes.mark(content, at, dropped[chunk]);
+            if (sparse[chunk] != null) {
+                System.arraycopy(sparse[chunk].read(0, CommittedBytes.CHUNK), 0, content, at, CommittedBytes.CHUNK);
             } else {
                 chunks.read(chunk, 0, content, at, Math.min(CommittedBytes.CHUNK, count - at));
             }
             if (releases) {
+                sparse[chunk] = null;
                 chunks.releaseBefore(chunk + 1);
             }
         }

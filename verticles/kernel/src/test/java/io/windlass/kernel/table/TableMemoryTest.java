@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -28,14 +30,14 @@ class TableMemoryTest {
     private record Held(Cut cut, ByteBuffer content) {}
 
     @Test
-    void scatteredFreeRoomsAreCountedAndFreeChunksLeave() {
+    void scatteredFreeRoomsAndFreeChunksLeave() {
         addTexts(40_000);
         long full = tables.memoryBytes();
         Collections.shuffle(references, random);
 
         references.subList(0, 20_000).forEach(texts::remove);
         assertEquals(1, (double) tables.memoryBytes() / measured(tables), 0.07);
-        assertTrue(tables.memoryBytes() < full);
+        assertTrue(tables.memoryBytes() < 0.6 * full);
 
         references.subList(20_000, 40_000).forEach(texts::remove);
         Tables loaded = new Tables(List.of(Cell.ROWS));
@@ -106,6 +108,36 @@ class TableMemoryTest {
             held.add(new Held(tables.cut(), ByteBuffer.wrap(SavedTables.save(tables))));
             if (held.size() > 3) {
                 held.remove().cut.release();
+            }
+        }
+    }
+
+    @Seeds(5)
+    void textsOfAnyContentReadBackWhileTheirChunksEmptyAndFill(long seed) {
+        random.setSeed(seed);
+        Map<Long, byte[]> model = new HashMap<>();
+        for (int round = 0; round < 6; round++) {
+            while (references.size() < 4_000) {
+                byte[] text = new byte[1 + random.nextInt(random.nextInt(100) == 0 ? 65_535 : 1 << random.nextInt(11))];
+                random.ints(random.nextInt(3 * text.length), 0, text.length).forEach(at -> text[at] = (byte) at);
+                long reference = texts.add(text);
+                references.add(reference);
+                model.put(reference, text);
+            }
+            Cut cut = tables.cut();
+            Map<Long, byte[]> atCut = Map.copyOf(model);
+            for (int left = 1_000 + random.nextInt(3_001); left > 0; left--) {
+                long reference = references.remove(random.nextInt(references.size()));
+                texts.remove(reference);
+                model.remove(reference);
+            }
+            Tables loaded = new Tables(List.of(Cell.ROWS));
+            SavedTables.load(loaded, SavedTables.save(tables));
+
+            assertEquals(tables.digest(), loaded.digest());
+            atCut.forEach((reference, text) -> assertArrayEquals(text, cut.bytes(reference)));
+            for (ByteStore store : List.of(texts, loaded.committed().bytes())) {
+                model.forEach((reference, text) -> assertArrayEquals(text, store.get(reference)));
             }
         }
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class PartMemory {
     private static final Holder.Kind SPARE =
-            new Holder.Kind("spare room", "new data of this part reuses it; more deletions free it for others");
+            new Holder.Kind("spare room", "new data of this part reuses it; the next snapshot frees deleted rows");
 
     private final MemoryPool pool;
     private final MemoryPool lasting;

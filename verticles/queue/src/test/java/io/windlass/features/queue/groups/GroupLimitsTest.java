@@ -71,7 +71,8 @@ class GroupLimitsTest {
         }
         long held = memoryBytes();
         submit(new Leave(GROUP, List.of("m"), /* isForSilence= */ false));
-        assertTrue(held - memoryBytes() > 1_700_000);
+        // The last chunk of the byte store stays.
+        assertTrue(held - memoryBytes() > 1_600_000);
     }
 
     @Test
