@@ -33,6 +33,7 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
+import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.feature.FinalFileFeature;
@@ -57,6 +58,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
@@ -73,6 +75,7 @@ public final class LeaderboardFeature
                 PublishingFeature<Leaderboards>,
                 FinalFileFeature<Leaderboards>,
                 HoldingFeature<Leaderboards>,
+                EvictingFeature<Leaderboards>,
                 UserDataFeature<Leaderboards>,
                 DocumentedFeature<Leaderboards>,
                 PackedFeature<Leaderboards>,
@@ -159,6 +162,11 @@ public final class LeaderboardFeature
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, Deadlines deadlines) {
         return KeyCommand.due(committed, deadlines, tombstonesKept);
+    }
+
+    @Override
+    public List<Command<Leaderboards>> evictions(Leaderboards committed, Deadlines deadlines, IntPredicate isShort) {
+        return committed.past.evictions(deadlines, isShort);
     }
 
     @Override

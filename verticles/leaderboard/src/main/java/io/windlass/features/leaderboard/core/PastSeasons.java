@@ -16,6 +16,8 @@ import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -23,6 +25,7 @@ import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Moves the scores of past seasons between memory and the {@link SeasonArchive}, and deletes past seasons. */
 public final class PastSeasons {
@@ -48,6 +51,11 @@ public final class PastSeasons {
     /** Whether a season has begun to leave memory. It has no copies in {@link Ranges} from then on. */
     public boolean isArchived(long season) {
         return archive.find(season).isPresent();
+    }
+
+    /** The commands that archive ended seasons without a wait, for tenants that are short of memory. */
+    public List<Command<Leaderboards>> evictions(Deadlines deadlines, IntPredicate isShort) {
+        return steps.beginnings(deadlines, isShort);
     }
 
     boolean awaitsArchive(long season) {

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** Finds the next bounded steps by which past seasons leave memory. Reads committed rows only. */
 record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) {
@@ -26,7 +27,7 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) 
     private static final int SEASONS_PER_POLL = 500;
 
     List<Command<Leaderboards>> due(Deadlines deadlines) {
-        List<Command<Leaderboards>> due = beginnings(deadlines);
+        List<Command<Leaderboards>> due = beginnings(deadlines, tenant -> false);
         int room = PER_POLL;
         for (ArchivedSeason season : archive.unfinished(SEASONS_PER_POLL)) {
             if (room <= 0) {
@@ -48,7 +49,7 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) 
     }
 
     /** The oldest seasons come first, so the search ends at the newest one that is archived. */
-    private List<Command<Leaderboards>> beginnings(Deadlines deadlines) {
+    List<Command<Leaderboards>> beginnings(Deadlines deadlines, IntPredicate isShort) {
         List<Command<Leaderboards>> due = new ArrayList<>();
         Iterator<Long> boards = state.index.withPast().iterator();
         for (int met = 0; met < PER_POLL && due.size() < SEASONS_PER_POLL && boards.hasNext(); met++) {
@@ -62,7 +63,7 @@ record SeasonSteps(Leaderboards state, SeasonArchive archive, OutsideScan scan) 
             List<Long> ripe = waiting.stream()
                     .limit(SEASONS_PER_POLL)
                     .takeWhile(season -> deadlines
-                            .delayedBy(GRACE_NANOS)
+                            .delayedBy(isShort.test(board.tenant()) ? 0 : GRACE_NANOS)
                             .isDue(state.season(season).endedAtNanos()))
                     .toList();
             if (waiting.isEmpty()) {
