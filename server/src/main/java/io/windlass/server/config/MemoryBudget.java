@@ -34,6 +34,8 @@ public record MemoryBudget(
     /** The rest of the heap is for the code's own objects, snapshots and the garbage collector. */
     static final int BUDGET_PERCENT = 80;
 
+    private static final long CODE_BYTES = 48 << 20;
+
     /** Two of the largest JSON batches. */
     private static final int REQUESTS_MIN = 8 << 20;
 
@@ -54,7 +56,7 @@ public record MemoryBudget(
         long percent = heapBytes / WHOLE;
         Map<MemoryPart, Long> dataReserves = new EnumMap<>(MemoryPart.class);
         Map<MemoryPart, MemoryPool> pools = new EnumMap<>(MemoryPart.class);
-        MemoryPool all = root("all parts", percent * BUDGET_PERCENT, settings);
+        MemoryPool all = root("all parts", limitOf(heapBytes), settings);
         for (MemoryPart part : MemoryPart.values()) {
             long min = part == MemoryPart.REQUESTS ? REQUESTS_MIN : 0;
             long cap =
@@ -161,7 +163,13 @@ public record MemoryBudget(
 
     /** The size of the pool in bytes. */
     public long limit() {
-        return heapBytes / WHOLE * BUDGET_PERCENT;
+        return limitOf(heapBytes);
+    }
+
+    /** Below about 500 MB, the rest of the heap would not hold the code's objects beside a tenth for the collector. */
+    private static long limitOf(long heapBytes) {
+        long fitting = Math.max(heapBytes / 2, heapBytes - heapBytes / 10 - CODE_BYTES);
+        return Math.min(heapBytes / WHOLE * BUDGET_PERCENT, fitting);
     }
 
     /** Narrows {@code usual} to one partition of {@code group}. Money gets half of the commands. */

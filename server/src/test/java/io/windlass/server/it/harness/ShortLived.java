@@ -17,7 +17,6 @@ public final class ShortLived {
     static final boolean IS_ON = Boolean.getBoolean("windlass.shortLived");
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
-
     /** Each TLS server encrypts its key for a store in memory, which takes that compiler a tenth of a second. */
     private static final String QUICK_KEY_STORE = "-Dkeystore.pkcs12.keyPbeIterationCount=1";
 

@@ -81,8 +81,10 @@ public final class SystemMemory {
 
     /** The reason and the remedy if a write is refused. It names no holder of another tenant. */
     public Optional<String> refusal(Optional<Holder> holder, Growth growth, FreeMemory elsewhere) {
-        if (growth == Growth.NONE) {
-            return part.isOverrun() ? Optional.of(ofSystem(FreeMemory.UNLIMITED)) : Optional.empty();
+        if (growth == Growth.NONE || growth == Growth.BOUNDED) {
+            return part.isOverrun() || (growth == Growth.BOUNDED && part.isPoolOverdrawn())
+                    ? Optional.of(ofSystem(FreeMemory.UNLIMITED))
+                    : Optional.empty();
         }
         double free = part.free(elsewhere);
         double room = growth == Growth.CHANGE ? (free + part.overdraft()) * CHANGE_FACTOR : free;
@@ -104,9 +106,11 @@ public final class SystemMemory {
 
     /** Each further large holder would take eight ninths of the rest, so all of them leave the margin to tiny ones. */
     private double holderBound(double room, Growth growth, FreeMemory elsewhere) {
-        double margin = (double) part.margin(elsewhere) * (growth == Growth.CHANGE ? CHANGE_FACTOR : 1);
-        double tiny = Math.min(margin / HOLDER_FACTOR, HOLDER_FACTOR * room);
-        return Math.max(0, Math.max(tiny, HOLDER_FACTOR * (room - margin)));
+        double factor = growth == Growth.CHANGE ? CHANGE_FACTOR : 1;
+        double margin = part.margin(elsewhere);
+        double tiny = Math.min(margin * factor / HOLDER_FACTOR, HOLDER_FACTOR * room);
+        double large = HOLDER_FACTOR * (factor * part.free(elsewhere) - margin);
+        return Math.max(0, Math.max(tiny, large));
     }
 
     /** Whether {@code holder} may add rows on its way to freeing others, as a poll does. */

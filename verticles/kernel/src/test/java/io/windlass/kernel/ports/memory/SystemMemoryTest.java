@@ -82,6 +82,24 @@ class SystemMemoryTest {
     }
 
     @Test
+    void theChangesOfALargeHolderLeaveRoomForAnotherSystemOfItsPart() {
+        fill(wallet, any -> Holder.of(0), Growth.CHANGE);
+
+        assertTrue(refusal(wallet.part().of("payments"), Holder.of(0), Growth.NEW_ITEM)
+                .isEmpty());
+    }
+
+    @Test
+    void appendsStopBeforeTheirIndexesEndTheProcessAndTransfersGoOn() {
+        fill(wallet, any -> Holder.of(0), Growth.NEW_ITEM);
+
+        fill(queue, any -> MAIL, Growth.BOUNDED);
+
+        assertEquals(1.03, (double) lasting.used() / lasting.limit(), 0.01);
+        assertTrue(refusal(wallet, Holder.of(0), Growth.NONE).isEmpty());
+    }
+
+    @Test
     void manySmallHoldersOfATenantLeaveRoomForAnotherTenant() {
         fill(queue, n -> TOPIC.of(7, "t" + n), Growth.NEW_ITEM);
 

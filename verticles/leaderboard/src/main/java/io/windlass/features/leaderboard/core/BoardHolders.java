@@ -7,9 +7,11 @@ import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.HashField;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.profile.Profile;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.rule.NamedRow;
 import java.util.Optional;
@@ -27,6 +29,18 @@ public final class BoardHolders {
         return state.find(player.leaderboardName())
                 .flatMap(row -> state.score(row, player))
                 .isPresent();
+    }
+
+    /** The growth by a report with texts. */
+    static Growth growth(Leaderboards state, Player player, Profile.Change change) {
+        if (!isKnown(state, player)) {
+            return Growth.NEW_ITEM;
+        }
+        Leaderboard row = state.find(player.leaderboardName()).orElseThrow();
+        Profile old = state.profiles().of(row, row.member(player));
+        Profile.Change replaced = new Profile.Change(
+                change.name().map(any -> old.name()), change.metadata().map(any -> old.metadata()));
+        return change.bytes() > replaced.bytes() ? Growth.CHANGE : Growth.NONE;
     }
 
     /** The number of a holder's fields, or of the committed members of its current season. */

@@ -72,7 +72,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public Growth growth(Leaderboards state) {
-            return BoardHolders.isKnown(state, score.player()) ? Growth.CHANGE : Growth.NEW_ITEM;
+            return BoardHolders.growth(state, score.player(), change);
         }
 
         @Override
@@ -97,7 +97,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public Growth growth(Leaderboards state) {
-            return BoardHolders.isKnown(state, event.score().player()) ? Growth.CHANGE : Growth.NEW_ITEM;
+            return BoardHolders.growth(state, event.score().player(), change);
         }
 
         @Override

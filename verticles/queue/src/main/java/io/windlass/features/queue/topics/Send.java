@@ -70,7 +70,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     /** Only delayed messages stay in memory. */
     @Override
     public Growth growth(Topics state) {
-        return delayed().isPresent() ? Growth.NEW_ITEM : Growth.NONE;
+        return delayed().isPresent() ? Growth.NEW_ITEM : Growth.BOUNDED;
     }
 
     @Override
