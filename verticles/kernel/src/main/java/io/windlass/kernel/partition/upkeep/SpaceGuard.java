@@ -236,6 +236,7 @@ public final class SpaceGuard {
      * @param hasRows whether the rows may be read
      */
     public <S> Optional<String> refusal(Hosted<S> hosted, Command<S> command, boolean hasRows) {
+        Growth usual = command.isOpening() ? Growth.NEW_ITEM : Growth.CHANGE;
         Optional<String> ofDisk = diskRefusal(hosted);
         FreeMemory elsewhere = elsewhere();
         if (!headroom.hasLogRoom() || (ofDisk.isEmpty() && memory.admitsAll(elsewhere))) {
@@ -244,7 +245,6 @@ public final class SpaceGuard {
         S state = hosted.decided();
         SystemMemory system = systems.get(hosted.feature().name());
         Optional<Holder> holder = ask(hasRows, () -> command.holder(state), Holder.of(command.chargedTenant()));
-        Growth usual = command.isOpening() ? Growth.NEW_ITEM : Growth.CHANGE;
         Growth growth = ask(hasRows, () -> command.growth(state), usual);
         Supplier<Boolean> isFreeing = () -> command.isFreeing(state, system.hasReserve(holder, elsewhere));
         return ofDisk.or(() -> system.refusal(holder, growth, elsewhere))
