@@ -42,8 +42,8 @@ final class SizesCommand implements Runnable {
     private static final long MEASURED_NANOS = TimeUnit.SECONDS.toNanos(4);
     private static final int CONNECTIONS = 8;
 
-    /** Some meters follow the data every few seconds. */
-    private static final long METER_NANOS = TimeUnit.SECONDS.toNanos(20);
+    /** Some meters follow the data every few seconds, and series load after the node is ready. */
+    private static final long METER_NANOS = TimeUnit.SECONDS.toNanos(100);
 
     @Parameters(paramLabel = "DATASET", description = "some of ${DEFAULT-VALUE}")
     private List<String> names = List.of("accounts", "players", "businesses", "series", "delayed", "dead-letters");
@@ -101,8 +101,8 @@ final class SizesCommand implements Runnable {
                     start = System.nanoTime();
                     node = Subject.startIn(scratch.path());
                     node.send("GET", "/health/ready", "");
-                    figures.number("restart_s", secondsSince(start));
                     requireAll(node, data, items);
+                    figures.number("restart_s", secondsSince(start));
                     figures.print(System.out);
                 }
             } finally {
@@ -141,7 +141,7 @@ final class SizesCommand implements Runnable {
                 throw new BenchException(
                         "the node has " + data.count(node) + " of " + items + " items: " + node.get("/health/ready"));
             }
-            LockSupport.parkNanos(METER_NANOS / 100);
+            LockSupport.parkNanos(METER_NANOS / 500);
         }
     }
 
