@@ -73,9 +73,10 @@ final class AlertMemory {
             charged.merge(holder.get(), withRow, Long::sum);
             pool.charge(holder.get(), withRow);
         }
-        // The pool names the tenant or the system if their sum is too large.
+        // The pool gives this remedy only to the main holder.
         String alert = "alert \"" + name + "\"";
-        return refusal.map(why -> why.contains(alert) ? why : alert + " has no room: " + ALERT.remedy() + "; " + why);
+        return refusal.map(
+                why -> why.contains(ALERT.remedy()) ? why : alert + " has no room: " + ALERT.remedy() + "; " + why);
     }
 
     /** Whether the alerts of a name take so little that they may overdraw a full pool. */

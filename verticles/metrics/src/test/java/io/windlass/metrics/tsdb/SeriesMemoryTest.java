@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,12 @@ class SeriesMemoryTest {
                 3_000,
                 add(number -> Labels.of(Labels.METRIC, "m" + number), 3_000, 1).stored());
 
-        assertEquals(2_000, part.holdings().count());
+        assertEquals(
+                2_000,
+                IntStream.range(0, 3_000)
+                        .mapToObj(number -> store.memory().holderOf(Labels.of(Labels.METRIC, "m" + number)))
+                        .distinct()
+                        .count());
     }
 
     @Test
