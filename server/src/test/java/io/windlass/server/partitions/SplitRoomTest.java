@@ -41,7 +41,7 @@ class SplitRoomTest {
         for (MemoryPart part : MemoryPart.values()) {
             pools.put(part, part == MemoryPart.MONEY ? money.pool() : new MemoryPool(part.name(), 0));
         }
-        MemoryBudget memory = new MemoryBudget(10_000, pools, money.pool(), Map.of(MemoryPart.MONEY, money));
+        MemoryBudget memory = new MemoryBudget(16_000, pools, money.pool(), Map.of(MemoryPart.MONEY, money));
         return SplitRoom.memoryObstacle(memory, MemoryPart.MONEY, money.used(), format);
     }
 }
