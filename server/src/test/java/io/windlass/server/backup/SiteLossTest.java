@@ -161,7 +161,7 @@ class SiteLossTest {
             acknowledge(http, again).has("/counted", "1");
             String run = reconcile(http);
             assertTrue(run.matches("run-[0-9-]{10}-[0-9]+-[0-9a-z]+"), run);
-            http.get("/v1/reconciliations/" + run).expect(200);
+            http.get("/v1/reconciliations/" + run + "?consistency=strong").expect(200);
         }
         VerbRun.of("replay", "--data", at("a"), "--diff").done();
     }
