@@ -2,6 +2,7 @@ package io.windlass.kernel.raft;
 
 import io.windlass.kernel.ports.Consensus.Listener;
 import io.windlass.kernel.ports.Loop;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -10,11 +11,14 @@ import java.util.function.Consumer;
  * Collects notifications for the partition and delivers them to its loop in ordered batches.
  *
  * <p>Replicated frames may arrive faster than the partition can apply them. {@link #isFull} then
- * signals back-pressure until it has caught up.
+ * signals back-pressure until it has caught up. Events may add rows of a hundred times their size, so
+ * the partition gets replicated and replayed frames in small steps, and may wait for memory after each.
  */
 final class Notices {
     /** The backlog limit: a fraction of what a partition applies within the leader timeout. */
     private static final long BYTES_MAX = 16L << 20;
+
+    private static final int STEPS_PER_BACKLOG = 128;
 
     private final long bytesMax;
 
@@ -23,7 +27,13 @@ final class Notices {
     private final Listener listener;
     private List<Consumer<Listener>> waiting = new ArrayList<>();
     private long weight;
+    private long stepBytes;
     private long deliveredBytes;
+
+    /** This and the next are used on the partition's loop only. */
+    private final ArrayDeque<Consumer<Listener>> arrived = new ArrayDeque<>();
+
+    private boolean isPaused;
 
     /** Written on the partition's loop only. */
     private volatile long appliedBytes;
@@ -45,6 +55,11 @@ final class Notices {
     void add(Consumer<Listener> notice, int bytes) {
         add(notice);
         weight += bytes;
+        stepBytes += bytes;
+        if (stepBytes >= bytesMax / STEPS_PER_BACKLOG) {
+            stepBytes = 0;
+            add(told -> pause());
+        }
     }
 
     /** Whether the partition's backlog has reached its limit. */
@@ -90,13 +105,10 @@ final class Notices {
 
     /** Delivers the collected notices. */
     void deliver() {
-        long bytes = weight;
-        weight = 0;
-        deliveredBytes += bytes;
-        if (bytes == 0) {
-            deliverBefore(() -> {});
+        if (weight == 0) {
+            send();
         } else {
-            deliverThen(() -> applied(bytes));
+            deliverThen(() -> {});
         }
     }
 
@@ -105,10 +117,17 @@ final class Notices {
      * applied them and can accept more.
      */
     void deliverThen(Runnable action) {
-        deliverBefore(() -> listener.whenRoom(action));
+        long bytes = weight;
+        weight = 0;
+        deliveredBytes += bytes;
+        add(told -> told.whenRoom(() -> {
+            applied(bytes);
+            action.run();
+        }));
+        send();
     }
 
-    private void deliverBefore(Runnable behind) {
+    private void send() {
         List<Consumer<Listener>> batch = waiting;
         if (batch.size() == unhurried) {
             return;
@@ -116,9 +135,22 @@ final class Notices {
         unhurried = 0;
         waiting = new ArrayList<>();
         partitionLoop.execute(() -> {
-            batch.forEach(notice -> notice.accept(listener));
+            arrived.addAll(batch);
+            tell();
+        });
+    }
 
-            behind.run();
+    private void tell() {
+        while (!isPaused && !arrived.isEmpty()) {
+            arrived.remove().accept(listener);
+        }
+    }
+
+    private void pause() {
+        isPaused = true;
+        listener.whenRoom(() -> {
+            isPaused = false;
+            tell();
         });
     }
 

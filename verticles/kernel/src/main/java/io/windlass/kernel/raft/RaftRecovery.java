@@ -26,9 +26,6 @@ import java.util.ArrayDeque;
  * for the library.
  */
 final class RaftRecovery implements Closeable {
-    /** The partition waits for memory only between steps, and events may add rows of a hundred times their size. */
-    private static final int STEP_BYTES = 128 << 10;
-
     private final Library library;
     private final OpenFiles files;
     private final LogRecovery log;
@@ -37,9 +34,7 @@ final class RaftRecovery implements Closeable {
     private final StartPoint known;
     private final FrameGate gate;
     private final ArrayDeque<Frame> undecided = new ArrayDeque<>();
-    private final ArrayDeque<Frame> committed = new ArrayDeque<>();
     private final Tail tail;
-    private boolean hasMore;
     private long deliveredIndex;
 
     private record Frame(LogFrameHeader header, byte[] payload, FrameLocation place) {}
@@ -82,19 +77,13 @@ final class RaftRecovery implements Closeable {
         return new LogStart(segment, 0, segment, known.segments());
     }
 
-    /** Gathers the notices of the next frames; false at the end of the log. */
+    /** Reads a block and gathers notices; false at the end of the log. */
     boolean step() throws IOException {
-        if (committed.isEmpty()) {
-            hasMore = log.step(this::take);
-        }
-        for (int bytes = 0; bytes < STEP_BYTES && !committed.isEmpty(); ) {
-            bytes += committed.element().payload().length;
-            deliver(committed.remove());
-        }
+        boolean more = log.step(this::take);
         long index = deliveredIndex;
         long known = log.commitIndex();
         notices.add(listener -> listener.recovering(index, known));
-        return hasMore || !committed.isEmpty();
+        return more;
     }
 
     /** Opens the log for writing, once {@link #step} has returned false. */
@@ -140,7 +129,7 @@ final class RaftRecovery implements Closeable {
         byte[] bytes = bytes(payload);
         undecided.add(new Frame(header, bytes, place));
         while (!undecided.isEmpty() && undecided.peek().header().index() <= log.commitIndex()) {
-            committed.add(undecided.remove());
+            deliver(undecided.remove());
         }
     }
 
@@ -165,7 +154,7 @@ final class RaftRecovery implements Closeable {
         deliveredIndex = header.index();
         if (gate.admits(header)) {
             Proposal events = new Proposal(header.firstSequence(), header.timeNanos(), header.count(), frame.payload());
-            notices.add(listener -> listener.committed(header.term(), events, frame.place()));
+            notices.add(listener -> listener.committed(header.term(), events, frame.place()), header.length());
         }
     }
 }

@@ -38,7 +38,7 @@ final class MemberRun implements Consensus.Listener {
     private long clockAhead;
     private boolean failed;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
-    private boolean full;
+    private long room = Long.MAX_VALUE;
     private long partitionNanos = LOOP_NANOS;
 
     MemberRun(VirtualTime time, Disk disk, Entropy entropy, ReplicaLink link, RaftSettings settings) {
@@ -92,8 +92,13 @@ final class MemberRun implements Consensus.Listener {
 
     /** Whether the partition has no room for more than it was told. */
     void setFull(boolean isFull) {
-        full = isFull;
-        while (!full && !waiting.isEmpty()) {
+        setRoom(isFull ? 0 : Long.MAX_VALUE);
+    }
+
+    /** Sets the number of events with which the partition is full. */
+    void setRoom(long events) {
+        room = events;
+        while (committed < room && !waiting.isEmpty()) {
             waiting.remove().run();
         }
     }
@@ -101,7 +106,7 @@ final class MemberRun implements Consensus.Listener {
     @Override
     public void whenRoom(Runnable action) {
         waiting.add(action);
-        setFull(full);
+        setRoom(room);
     }
 
     boolean hasFailed() {
