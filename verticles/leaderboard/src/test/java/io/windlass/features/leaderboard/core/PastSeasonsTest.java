@@ -9,6 +9,7 @@ import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreReport;
@@ -17,6 +18,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.SplitRuns;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import java.util.HashMap;
 import java.util.List;
@@ -116,6 +118,66 @@ class PastSeasonsTest {
         assertEquals(
                 Map.of("single", 2L, "hash", 4L, "range", 8L).get(partition),
                 archived.rows().get("seasons"));
+    }
+
+    @Test
+    void onlyATenantThatIsShortOfMemoryArchivesASeasonAtItsEnd() {
+        archived = BoardGroup.of(1);
+        archived.open();
+        archived.call("POST", "/scores", "user", "ann", "score", 1L);
+        Leaderboards state = archived.states().get(0);
+        long season = state.leaderboard(1).season();
+        archived.call("POST", SEASON + "/end", "season", "1");
+        Deadlines end = Deadlines.at(state.season(season).endedAtNanos());
+        archived.settle(end.nowNanos(), Optional::of);
+        assertEquals(1, archived.rows().get("scores"));
+        assertEquals(List.of(), BoardGroup.FEATURE.evictions(state, end, tenant -> tenant == 1));
+
+        BoardGroup.FEATURE
+                .evictions(state, end, tenant -> tenant == 0)
+                .forEach(command -> archived.group().submit(new Verb.Intent<>(Route.at(0), command)));
+        archived.settle(end.nowNanos(), Optional::of);
+        assertEquals(null, archived.rows().get("scores"));
+        assertEquals(List.of("ann"), values(archived.call("GET", "", "season", "1"), "user"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"single", "hash", "range"})
+    void aNameOutlastsItsSeasonsUntilItsPlayerOrLeaderboardIsDeleted(String partition) {
+        play(partition, "shared", "desc");
+        archived.call("POST", SEASON + "/end", "season", "2");
+        archived.settle();
+        assertEquals(PLAYERS, archived.rows().get("player-names"));
+        archived.call("DELETE", USER, "user", "u1", "season", "1");
+        List.of("1", "2").forEach(season -> archived.call("DELETE", SEASON, "season", season));
+        archived.settle();
+        assertEquals(PLAYERS - 1, archived.rows().get("player-names"));
+        archived.group().call("DELETE /v1/users/{user_id}/scores", "user_id", "u2");
+        assertEquals(PLAYERS - 2, archived.rows().get("player-names"));
+
+        archived.call("POST", "/scores", "user", "u0", "score", 1L);
+        assertEquals(List.of("Renamed"), values(archived.call("GET", ""), "name"));
+        archived.call("DELETE", "");
+        archived.settle();
+        assertEquals(null, archived.rows().get("player-names"));
+    }
+
+    @Test
+    void aNameWithoutAScoreCountsToItsLeaderboard() {
+        archived = BoardGroup.of(1);
+        archived.open();
+        archived.call("POST", "/scores", "user", "ann", "score", 1L, "name", "Ann");
+        archived.call("POST", SEASON + "/end", "season", "1");
+        archived.call("DELETE", SEASON, "season", "1");
+        archived.settle();
+        Profiles.PlayerName name = Profiles.PlayerName.ROWS
+                .in(archived.group().partitions().get(0).tables().committed())
+                .find(new Profiles.Holder(1, Player.of(0, "race", "ann").member()))
+                .orElseThrow();
+
+        assertEquals(
+                Optional.of(BoardHolders.LEADERBOARD.of(0, "race")),
+                BoardGroup.FEATURE.holder(archived.states().get(0), name));
     }
 
     @Test
