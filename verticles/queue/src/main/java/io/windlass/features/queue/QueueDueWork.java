@@ -92,7 +92,10 @@ interface QueueDueWork
 
     @Override
     default List<Command<Topics>> evictions(Topics committed, Deadlines deadlines, IntPredicate isShort) {
-        return EvictProducers.due(committed, deadlines, isShort);
+        List<Command<Topics>> due = new ArrayList<>(EvictProducers.due(committed, deadlines, isShort));
+        // A page that leaves early loses nothing, so those of all tenants do.
+        committed.indexes.crowded(1, DUE_MAX).forEach(partition -> due.add(new StoreIndex(partition.id())));
+        return due;
     }
 
     /** The trims that need the stored part of an index. */
@@ -123,8 +126,8 @@ interface QueueDueWork
 
     /** A command stores one node. */
     private static void indexes(Topics rows, List<Command<Topics>> due) {
-        rows.indexes.crowded(NODES_MAX).stream()
-                .filter(rows.indexes::isStorable)
+        rows.indexes
+                .crowded(IndexNode.PAGES, NODES_MAX)
                 .flatMap(partition -> Stream.generate(() -> new StoreIndex(partition.id()))
                         .limit(partition.fullPages() / IndexNode.PAGES + 1))
                 .limit(NODES_MAX)

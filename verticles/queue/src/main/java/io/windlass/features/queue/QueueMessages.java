@@ -62,6 +62,7 @@ import io.windlass.features.queue.topics.IndexStored;
 import io.windlass.features.queue.topics.MessagesDeleted;
 import io.windlass.features.queue.topics.NumberProducer;
 import io.windlass.features.queue.topics.OrphansRemoved;
+import io.windlass.features.queue.topics.PartitionEmptied;
 import io.windlass.features.queue.topics.ProducerNumbered;
 import io.windlass.features.queue.topics.ProducersForgotten;
 import io.windlass.features.queue.topics.PutTopic;
@@ -175,6 +176,7 @@ final class QueueMessages {
             IdsTurned.class,
             TopicConfigured.class,
             MessagesDeleted.class,
+            PartitionEmptied.class,
             OffsetsForgotten.class,
             Extended.class,
             KeysNoted.class,

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The indexes of all lanes: the newest pages in memory, and the older ones in the log. */
 public final class Indexes {
@@ -112,18 +113,22 @@ public final class Indexes {
                 .sequenceNear(offset);
     }
 
-    /** The committed lanes with enough full pages for a node. */
-    public List<TopicPartition> crowded(int limit) {
-        return lanesByFullPages.between(IndexNode.PAGES, Long.MAX_VALUE, limit);
+    /** The committed lanes that can store {@code count} pages. */
+    public Stream<TopicPartition> crowded(int count, int limit) {
+        return lanesByFullPages.between(count, Long.MAX_VALUE, limit).stream().filter(this::isStorable);
     }
 
-    /**
-     * Whether a lane has enough full pages for a node. Those of open transactions may yet change.
-     */
-    public boolean isStorable(TopicPartition lane) {
-        return lane.fullPages() >= IndexNode.PAGES
-                && !lane.keeping().isDeleted()
-                && places(lane, lane.firstPage() + IndexNode.PAGES).offset(0) <= topics.stableEnd(lane);
+    /** Whether a lane has full pages for a node. Those of open transactions may yet change. */
+    private boolean isStorable(TopicPartition lane) {
+        if (lane.fullPages() == 0 || lane.keeping().isDeleted()) {
+            return false;
+        }
+        long end = places(lane, lane.firstPage() + nodePages(lane)).offset(0);
+        return end > lane.start() && end <= topics.stableEnd(lane);
+    }
+
+    private static long nodePages(TopicPartition lane) {
+        return Math.min(IndexNode.PAGES, lane.fullPages());
     }
 
     /**
@@ -151,11 +156,11 @@ public final class Indexes {
             return Optional.of(
                     new NewNode(IndexNode.ofChildren(sequence, children), new IndexNode.Content(List.of(), children)));
         }
-        List<BatchLocations> oldest = LongStream.range(0, IndexNode.PAGES)
+        List<BatchLocations> oldest = LongStream.range(0, nodePages(lane))
                 .mapToObj(page -> places(lane, lane.firstPage() + page))
                 .toList();
         List<BatchLocation> places = all(oldest);
-        long end = places(lane, lane.firstPage() + IndexNode.PAGES).offset(0);
+        long end = places(lane, lane.firstPage() + oldest.size()).offset(0);
         boolean hasDelayed = places.stream().map(Delayed.Id::of).anyMatch(delayed::contains);
         List<Bytes> packed =
                 oldest.stream().map(page -> new Bytes(page.packed())).toList();
@@ -252,6 +257,12 @@ public final class Indexes {
         }
         removePages(lane, left);
         return left;
+    }
+
+    /** Frees the index of an emptied lane, except for the newest batch, which an open transaction may look for. */
+    public void shrink(TopicPartition lane) {
+        dropPages(lane, newest(lane).offset());
+        topics.timestamps.removeOlder(lane.id());
     }
 
     /** Marks the batches that have {@code tag} as aborted, from {@code offset} on. */

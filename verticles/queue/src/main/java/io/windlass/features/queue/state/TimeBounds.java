@@ -132,6 +132,10 @@ public final class TimeBounds {
 
     void remove(TopicPartition.Id lane) {
         newest.removeIfPresent(lane);
+        removeOlder(lane);
+    }
+
+    void removeOlder(TopicPartition.Id lane) {
         older.removeIfPresent(lane);
     }
 }

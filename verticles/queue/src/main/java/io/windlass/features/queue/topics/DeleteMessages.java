@@ -100,7 +100,8 @@ public record DeleteMessages(Topic.Id topic, int partition, long offset, boolean
                     : Outcome.answered(none.answer());
         }
         if (!state.indexes.isStored(lane, start)) {
-            return Outcome.logged(new MessagesDeleted(this, start, state.indexes.allStored(lane)));
+            PartitionEmptied all = new PartitionEmptied(this, start, state.indexes.allStored(lane));
+            return start == lane.end() ? Outcome.preferring(all, all.deletion()) : Outcome.logged(all.deletion());
         }
         return located.filter(one -> one.lane.equals(lane.id()) && one.start == lane.start())
                 .filter(one ->

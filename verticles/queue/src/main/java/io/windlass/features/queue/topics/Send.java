@@ -29,6 +29,9 @@ import java.util.Optional;
 /** Adds messages to partitions of a topic. */
 @Message(value = 0x0803, format = 2)
 public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
+    /** The indexes of so many partitions fit into the overdraft of a small pool. */
+    private static final int FEW_PARTITIONS = 100;
+
     private static final int HEAD_BYTES = 256;
 
     /**
@@ -67,10 +70,17 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         return 0;
     }
 
-    /** Only delayed messages stay in memory. */
+    /** Only delayed messages stay in memory, but the indexes of many partitions can fill it too. */
     @Override
     public Growth growth(Topics state) {
-        return delayed().isPresent() ? Growth.NEW_ITEM : Growth.BOUNDED;
+        if (delayed().isPresent()) {
+            return Growth.NEW_ITEM;
+        }
+        int partitions = state.topics
+                .find(topic)
+                .map(found -> found.terms().partitions())
+                .orElse(0);
+        return partitions > FEW_PARTITIONS ? Growth.CHANGE : Growth.BOUNDED;
     }
 
     @Override

@@ -29,7 +29,7 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The characters of names, as Kafka allows them. */
     public static final String NAME = "^[a-zA-Z0-9._-]{1,249}$";
 
-    private static final Holder.Kind HOLDER = new Holder.Kind("topic", "purge its delayed messages or delete it");
+    private static final Holder.Kind HOLDER = new Holder.Kind("topic", "purge its messages or delete it");
 
     /** Identifies a topic. */
     public record Id(
