@@ -56,10 +56,16 @@ class HeapContractTest {
             Map<String, Long> added = rows(systems);
             rows.forEach((table, count) -> added.merge(table, -count, Long::sum));
             added.values().removeIf(count -> count <= 0);
+            int left = lifecycle.number("leaves").orElse(0);
+            if (left > 0) {
+                Features.all().stream()
+                        .filter(feature -> !feature.name().equals(lifecycle.feature()))
+                        .forEach(other -> other.tables().forEach(type -> added.remove(type.name())));
+            }
             long growth = Math.max(late.bytes() - early.bytes(), late.usedBytes() - early.usedBytes());
 
             assertTrue(
-                    added.isEmpty() && growth <= NOISE_BYTES * (last - first),
+                    added.isEmpty() && growth <= (NOISE_BYTES + left) * (last - first),
                     "rows stay: " + added + "; " + growth + " bytes stay: " + late.growthSince(early));
         });
     }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *   make STEP                   runs in each round
  *   end STEP                    ends what the round has made
  *   lasts REASON                it is promised for ever, so only its count is checked
+ *   leaves N REASON             a round may leave rows of N bytes in other features
  *   unreached TABLE...: REASON  no round writes these tables
  * </pre>
  */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.hotel.rules.OwnerCommand;
+import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.NightBlock;
 import io.windlass.features.hotel.state.Stay;
@@ -60,6 +61,79 @@ class PastStaysTest {
         assertEquals(before, days.stream().map(this::desk).toList());
         assertTrue(before.get(3).get(0).contains(first), before::toString);
         assertEquals(shown, house.show(first));
+    }
+
+    private void restore() {
+        house.hotel(
+                "PUT /v1/hotels/{hotel_id}",
+                "hotel_id",
+                "h1",
+                "name",
+                "Harbour",
+                "currency",
+                "USD",
+                "overbooking_percent",
+                0L);
+    }
+
+    private String distantOffer() {
+        return house.catalogue("GET /availability", "from", "2040-03-01", "to", "2040-03-03");
+    }
+
+    private void deleteAndArchive() {
+        house.catalogue("DELETE");
+        passAYear();
+        passAYear();
+        Hotels rows = house.committed();
+        assertEquals(
+                List.of(0L, 0L, 0L, 0L),
+                List.of(rows.hotels.count(), rows.terms.count(), rows.roomTypes.count(), rows.nights.blocks.count()));
+    }
+
+    @Test
+    void aDeletedHotelLeavesMemoryAndComesBackWhole() {
+        rate("2040-03-01", "2040-03-03", "120.00");
+        house.catalogue("PUT /taxes", "taxes", List.of(Map.of("name", "City", "per_night", "2.5")));
+        String id = house.draft("2027-03-01", "2027-03-03");
+        house.pay(id, "ann");
+        String offer = distantOffer();
+        String shown = house.show(id);
+        List<String> desk = desk("2027-03-01").subList(0, 2);
+
+        deleteAndArchive();
+
+        assertEquals(shown, house.show(id));
+        assertEquals(desk, desk("2027-03-01").subList(0, 2));
+        assertTrue(distantOffer().contains("hotel-not-found"));
+        assertEquals(2, house.committed().nextHotel());
+        assertEquals(2, house.committed().nextRoomType());
+        assertTrue(house.cancel(id).contains("CANCELLED"));
+        passAYear();
+        passAYear();
+        restore();
+        assertEquals(offer, distantOffer());
+        assertEquals(2, house.committed().nextHotel());
+    }
+
+    @Test
+    void aResetOfOnceArchivedNightsLasts() {
+        String usual = distantOffer();
+        rate("2040-03-01", "2040-03-03", "120.00");
+        deleteAndArchive();
+        restore();
+
+        house.catalogue(
+                "DELETE /room-types/{room_type}/inventory",
+                "room_type",
+                "double",
+                "from",
+                "2040-01-01",
+                "to",
+                "2041-01-01");
+        passAYear();
+
+        assertEquals(usual, distantOffer());
+        assertEquals(0, house.committed().nights.blocks.count());
     }
 
     @Test

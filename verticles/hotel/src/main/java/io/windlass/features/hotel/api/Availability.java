@@ -93,7 +93,7 @@ record Availability(
     }
 
     static List<RoomType> roomTypes(Hotels committed, Hotel hotel) {
-        return committed.byHotel.between(hotel.number(), hotel.number(), TYPES_MAX);
+        return committed.byHotel.between(hotel.number(), 0, Long.MAX_VALUE, TYPES_MAX);
     }
 
     private Room room(Hotels committed, Hotel hotel, RoomType type) {

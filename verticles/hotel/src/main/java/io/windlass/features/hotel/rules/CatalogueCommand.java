@@ -31,8 +31,8 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             return state.hotel(id)
-                    .<Outcome<Hotels>>map(
-                            hotel -> Outcome.logged(new CatalogueEvent.HotelDeleted(this, hotel.profile())))
+                    .map(hotel -> new ArchiveCatalogue(id)
+                            .before(new CatalogueEvent.HotelDeleted(this, hotel.profile()), state))
                     .orElseGet(() -> Outcome.refused(HotelRejection.HOTEL_NOT_FOUND));
         }
 
@@ -48,7 +48,8 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             return state.roomType(id)
-                    .<Outcome<Hotels>>map(type -> Outcome.logged(new CatalogueEvent.RoomTypeDeleted(this, type)))
+                    .map(type -> new ArchiveCatalogue(id.hotel())
+                            .before(new CatalogueEvent.RoomTypeDeleted(this, type), state))
                     .orElseGet(() -> Outcome.refused(state.missing(id)));
         }
 

@@ -10,7 +10,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
-/** Events of the catalogue that format 3 adds. */
+/** Events of the catalogue since format 3. */
 public sealed interface CatalogueEvent extends HotelEvent {
 
     /** A hotel left the catalogue. */
@@ -76,6 +76,15 @@ public sealed interface CatalogueEvent extends HotelEvent {
         @Override
         public Answer answer(Hotels state, Moment moment) {
             return Answer.done(HotelTerms.Taxes.of(state.hotels.find(cause.id()).orElseThrow(), taxes));
+        }
+    }
+
+    /** From now on, deleted hotels and room types move to the archive. */
+    @Message(value = 0x06C6, format = 5)
+    record CatalogueArchivingBegan(ArchiveCatalogue cause) implements CatalogueEvent {
+        @Override
+        public void evolve(Hotels state, Moment moment) {
+            state.countArchived(0, 0);
         }
     }
 }

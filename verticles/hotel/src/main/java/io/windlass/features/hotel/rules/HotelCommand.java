@@ -17,6 +17,7 @@ public sealed interface HotelCommand extends RecordCommand<Hotels>
                 NoteTidings,
                 AftermathCommand,
                 PackNights,
+                ArchiveCatalogue,
                 CatalogueCommand,
                 StayCommand,
                 ChangeReservation,

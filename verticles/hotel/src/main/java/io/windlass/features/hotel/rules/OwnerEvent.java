@@ -122,7 +122,7 @@ public sealed interface OwnerEvent extends HotelEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             int type = state.roomTypes.find(cause.id()).orElseThrow().number();
-            state.nights.reset(type, cause.to().minusDays(nights), cause.to());
+            state.nights.reset(type, cause.to().minusDays(nights), cause.to(), state.archivesCatalogue());
         }
 
         @Override

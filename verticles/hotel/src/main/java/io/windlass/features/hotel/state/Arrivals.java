@@ -63,6 +63,12 @@ public final class Arrivals implements RecordFollower<Reservation> {
             LocalDate checkOut,
             Status status) {}
 
+    /** Whether a hotel has reservations in memory. */
+    boolean has(int hotel) {
+        Place first = all.ceilingKey(new Place(hotel, Long.MIN_VALUE, 0));
+        return first != null && first.hotel == hotel;
+    }
+
     /** A counter of the changes to a hotel's reservations. */
     public long changes(int hotel) {
         return changes.getOrDefault(hotel, 0L);

@@ -15,11 +15,16 @@ import java.util.function.ToIntFunction;
 public final class HotelDivision {
     private HotelDivision() {}
 
-    /** The hotels and room types that splits have taken away. The archive has their numbers, so these stay taken. */
+    /** The hotels and room types that have left memory. The archive has their numbers, so these stay taken. */
     record Departed(int key, int hotels, int roomTypes) {
         static final RecordTable<Integer, Departed> ROWS =
                 RecordTable.of("hotel-departed", Integer.class, Departed.class);
-        static final Departed NONE = new Departed(0, 0, 0);
+        static final int BY_SPLITS = 0;
+        static final int ARCHIVED = 1;
+
+        Departed plus(int moreHotels, int moreTypes) {
+            return new Departed(key, hotels + moreHotels, roomTypes + moreTypes);
+        }
     }
 
     /** The rules of all tables. */
@@ -44,8 +49,7 @@ public final class HotelDivision {
     private static void depart(Hotels state, Fork fork) {
         Set<Integer> hotels = foreign(state.hotels, Hotel::id, Hotel::number, fork);
         Set<Integer> types = foreign(state.roomTypes, type -> type.id().hotel(), RoomType::number, fork);
-        Departed before = state.departed();
-        state.departed.put(new Departed(0, before.hotels + hotels.size(), before.roomTypes + types.size()));
+        state.departed.put(state.departed(Departed.BY_SPLITS).plus(hotels.size(), types.size()));
         state.nights.drop(types);
     }
 

@@ -42,8 +42,6 @@ public final class HotelHolders {
     }
 
     private static Optional<Holder> ofRoomType(Hotels committed, int number) {
-        return committed.typesByNumber.between(number, number, 1).stream()
-                .findFirst()
-                .flatMap(type -> of(type.id().hotel()));
+        return committed.typeInMemory(number).flatMap(type -> of(type.id().hotel()));
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.features.hotel.state.HotelDivision.Departed;
 import io.windlass.features.hotel.state.Reservation.Status;
 import io.windlass.features.payment.provider.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
@@ -11,6 +12,7 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.archive.ArchiveState;
 import io.windlass.kernel.record.archive.ArchiveTables;
+import io.windlass.kernel.record.archive.GroupIndex;
 import io.windlass.kernel.record.archive.RecordArchive;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -39,7 +41,7 @@ public final class Hotels implements ChannelState, ArchiveState {
                     ARCHIVE.all(),
                     Nights.TABLES,
                     List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES, Bill.ROWS, UnpaidRooms.ROWS),
-                    List.of(HotelDivision.Departed.ROWS))
+                    List.of(Departed.ROWS))
             .<RowType<?>>flatMap(List::stream)
             .toList();
 
@@ -55,7 +57,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final Records<Reservation.Id, Reservation> reservations;
 
     /** The types of room by the number of their hotel. */
-    public final SortedRecords<RoomType> byHotel;
+    public final GroupIndex<RoomType> byHotel;
 
     /** Drafts by the time of their expiry or removal. */
     public final SortedRecords<Reservation> byEnd;
@@ -76,9 +78,9 @@ public final class Hotels implements ChannelState, ArchiveState {
     public final GuestIndex byTenant;
     public final Agenda agenda;
     public final Whereabouts whereabouts;
-    final Records<Integer, HotelDivision.Departed> departed;
+    final Records<Integer, Departed> departed;
 
-    final SortedRecords<RoomType> typesByNumber;
+    private final GroupIndex<RoomType> typesByNumber;
     private final RecordArchive archive;
     private final Channels channels;
     private final PaymentSettings settings;
@@ -89,14 +91,15 @@ public final class Hotels implements ChannelState, ArchiveState {
         TableSource source = archive.tables();
         this.settings = settings;
         this.whereabouts = new Whereabouts(tables);
-        this.departed = HotelDivision.Departed.ROWS.in(source);
+        this.departed = Departed.ROWS.in(source);
         this.hotels = Hotel.ROWS.in(source);
         this.names = new HotelNames(hotels);
         this.roomTypes = RoomType.ROWS.in(source);
         this.nights = new Nights(source);
         this.reservations = Reservation.ROWS.in(source);
-        this.byHotel = roomTypes.sortedBy(RoomType::hotel);
-        this.typesByNumber = roomTypes.sortedBy(RoomType::number);
+        this.byHotel = new GroupIndex<>(
+                roomTypes, type -> type.isDeleted() ? GroupIndex.NONE : type.hotel(), RoomType::number);
+        this.typesByNumber = new GroupIndex<>(roomTypes, RoomType::number, type -> 0);
         this.byEnd = reservations.sortedBy(Hotels::end);
         this.tidings = new WebhookOutbox<>(Tidings.ROWS.in(source));
         this.stays = new Arrivals(reservations, archive);
@@ -127,8 +130,21 @@ public final class Hotels implements ChannelState, ArchiveState {
                 .with(aftermaths)
                 .with(folios)
                 .with(bills);
+        archive.add(nights.blocks, 0, this::isFinished);
         archive.add(
-                nights.blocks, 0, (block, now) -> Stay.isPast(block.id().end().minusDays(1), now));
+                        hotels,
+                        0,
+                        (hotel, now) ->
+                                archivesCatalogue() && terms(hotel.id()).isDeleted() && !stays.has(hotel.number()))
+                .with(terms)
+                .onMove((hotel, sign) -> countArchived(sign, 0));
+        archive.add(
+                        roomTypes,
+                        0,
+                        (type, now) ->
+                                archivesCatalogue() && roomType(type.id()).isEmpty())
+                .onMove((type, sign) -> countArchived(0, sign));
+        byHotel.extendTo(archive);
     }
 
     @Override
@@ -150,16 +166,32 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** The number of the next new hotel. */
     public int nextHotel() {
-        return (int) hotels.count() + departed().hotels() + 1;
+        return (int) hotels.count()
+                + departed(Departed.BY_SPLITS).hotels()
+                + departed(Departed.ARCHIVED).hotels()
+                + 1;
     }
 
     /** The number of the next new room type. */
     public int nextRoomType() {
-        return (int) roomTypes.count() + departed().roomTypes() + 1;
+        return (int) roomTypes.count()
+                + departed(Departed.BY_SPLITS).roomTypes()
+                + departed(Departed.ARCHIVED).roomTypes()
+                + 1;
     }
 
-    HotelDivision.Departed departed() {
-        return departed.find(0).orElse(HotelDivision.Departed.NONE);
+    Departed departed(int key) {
+        return departed.find(key).orElse(new Departed(key, 0, 0));
+    }
+
+    /** Whether deleted hotels and room types leave memory, with their nights. */
+    public boolean archivesCatalogue() {
+        return departed.contains(Departed.ARCHIVED);
+    }
+
+    /** Keeps the numbers of archived rows taken. The first call starts {@link #archivesCatalogue}. */
+    public void countArchived(int moreHotels, int moreTypes) {
+        departed.put(departed(Departed.ARCHIVED).plus(moreHotels, moreTypes));
     }
 
     /** A hotel that is not deleted. */
@@ -180,8 +212,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     }
 
     public HotelTerms terms(Hotel.Id id) {
-        Optional<HotelTerms> found = terms.count() == 0 ? Optional.empty() : terms.find(id);
-        return found.orElseGet(() -> new HotelTerms(id, false, List.of()));
+        return terms.find(id).orElseGet(() -> new HotelTerms(id, false, List.of()));
     }
 
     public Folio folio(Reservation.Id id) {
@@ -261,6 +292,18 @@ public final class Hotels implements ChannelState, ArchiveState {
                 .orElseGet(() -> hasEnded(one, nowNanos)
                         && one.releaseNanos() == NEVER
                         && folio(one.id()).isSettled());
+    }
+
+    private boolean isFinished(NightBlock block, long nowNanos) {
+        return Stay.isPast(block.id().end().minusDays(1), nowNanos)
+                || (archivesCatalogue()
+                        && (block.isUsual()
+                                || typeInMemory(block.id().roomType()).isEmpty()));
+    }
+
+    /** Always empty for decided rows, which so accept the blocks that the committed ones have chosen to archive. */
+    Optional<RoomType> typeInMemory(int number) {
+        return typesByNumber.between(number, 0, 0, 1).stream().findFirst();
     }
 
     /** Whether a stay is over or cancelled, and no refund is under way or refused. */

@@ -51,6 +51,10 @@ public record NightBlock(
         return new NightBlock(id, Collections.nCopies(WORDS, 0L));
     }
 
+    boolean isUsual() {
+        return equals(usual(id));
+    }
+
     /** One of its nights. */
     public Night night(Night.Id night) {
         int day = day(night);

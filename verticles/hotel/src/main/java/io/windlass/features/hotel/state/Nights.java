@@ -90,15 +90,20 @@ public final class Nights {
     /**
      * Gives nights that are not past the usual terms, and removes the blocks that then say nothing.
      * Called by events only.
+     *
+     * @param keepsStored whether stored blocks are left to the archive, where they may have to replace older copies
      */
-    public void reset(int roomType, LocalDate from, LocalDate to) {
+    public void reset(int roomType, LocalDate from, LocalDate to, boolean keepsStored) {
+        List<NightBlock.Id> removable = from.datesUntil(to)
+                .map(date -> NightBlock.Id.of(new Night.Id(roomType, date)))
+                .distinct()
+                .filter(id -> !keepsStored || !blocks.contains(id))
+                .toList();
         change(roomType, from, to, night -> night.with(Night.Terms.USUAL));
-        for (LocalDate date = from; date.isBefore(to); ) {
-            NightBlock block = block(new Night.Id(roomType, date));
-            if (block.equals(NightBlock.usual(block.id()))) {
-                blocks.remove(block.id());
+        for (NightBlock.Id id : removable) {
+            if (blocks.find(id).orElseThrow().isUsual()) {
+                blocks.remove(id);
             }
-            date = block.id().end();
         }
     }
 
