@@ -2,6 +2,7 @@ package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.table.CutPart;
 import java.io.IOException;
 import java.util.Comparator;
@@ -20,6 +21,10 @@ final class SnapshotStore extends SnapshotFiles {
     /** Whether {@code bytes} fit on the disk in addition to the space that the log needs next. */
     boolean hasRoom(long bytes) throws IOException {
         return disk.hasRoom(bytes);
+    }
+
+    DiskPressure pressure() throws IOException {
+        return disk.pressure();
     }
 
     PartWriter writer(long sequence, int number, CutPart part) throws IOException {

@@ -1,5 +1,6 @@
 package io.windlass.kernel.snapshot;
 
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.table.CutPart;
 import java.io.IOException;
 import java.util.Collections;
@@ -16,10 +17,14 @@ import java.util.Optional;
  * </pre>
  */
 public final class SnapshotWriter {
+    /** A smaller snapshot may use the disk's reserve at any depth. */
+    private static final long LARGE_BYTES = 1 << 20;
+
     private final Snapshots snapshots;
     private final SnapshotStore files;
     private final Snapshots.Subject subject;
     private final long sequence;
+    private final DiskPressure tolerated;
     private List<CutPart> parts = List.of();
     private Iterator<CutPart> left = parts.iterator();
     private Optional<PartWriter> open = Optional.empty();
@@ -27,8 +32,10 @@ public final class SnapshotWriter {
     private Manifest manifest;
     private boolean isBegun;
     private boolean isWritten;
+    private boolean isLarge;
 
-    SnapshotWriter(Snapshots snapshots, SnapshotStore files, Snapshots.Subject subject) {
+    SnapshotWriter(Snapshots snapshots, SnapshotStore files, Snapshots.Subject subject, DiskPressure tolerated) {
+        this.tolerated = tolerated;
         this.snapshots = snapshots;
         this.files = files;
         this.subject = subject;
@@ -70,6 +77,9 @@ public final class SnapshotWriter {
             prepare();
             return true;
         }
+        if (isLarge && files.pressure().compareTo(tolerated) > 0) {
+            abandon();
+        }
         if (open.isPresent()) {
             writeOn(open.get());
             return true;
@@ -106,7 +116,15 @@ public final class SnapshotWriter {
         if (!files.hasRoom(bytes)) {
             throw new IOException("no space for a snapshot of " + bytes + " bytes");
         }
+        isLarge = bytes >= LARGE_BYTES;
         manifest = snapshots.manifest(subject);
         left = parts.iterator();
+    }
+
+    private void abandon() throws IOException {
+        for (String name : snapshots.unwanted()) {
+            files.remove(name);
+        }
+        throw new IOException("no space for a snapshot beside the reserve of the ledger (disk.reserve.bytes)");
     }
 }

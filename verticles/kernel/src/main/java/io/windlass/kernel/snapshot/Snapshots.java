@@ -8,6 +8,7 @@ import io.windlass.kernel.log.History.Begin;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.FrameLocation;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
@@ -176,9 +177,9 @@ public final class Snapshots {
         unusable.add(SnapshotFiles.sequence(path.substring(path.lastIndexOf('/') + 1)));
     }
 
-    /** Begins a snapshot; nothing is written yet. */
-    public SnapshotWriter writer(Subject subject) {
-        return new SnapshotWriter(this, files, subject);
+    /** Begins a snapshot. A large one fails, and is removed, once the disk is fuller than {@code tolerated}. */
+    public SnapshotWriter writer(Subject subject, DiskPressure tolerated) {
+        return new SnapshotWriter(this, files, subject, tolerated);
     }
 
     /** The manifest of a snapshot that has no parts yet. */

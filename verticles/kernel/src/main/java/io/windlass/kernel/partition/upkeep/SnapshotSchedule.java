@@ -3,6 +3,7 @@ package io.windlass.kernel.partition.upkeep;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.DiskPressure;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.transfer.IncomingState;
 import io.windlass.kernel.snapshot.Loaded;
@@ -138,7 +139,7 @@ final class SnapshotSchedule {
             return;
         }
         if (sequence > newestSequence) {
-            make(source);
+            makeToFree(source);
         } else {
             // Only spare capacity has gone since the newest snapshot.
             peak.snapshotBegun();
@@ -152,6 +153,15 @@ final class SnapshotSchedule {
 
     /** Makes a snapshot now, unless one is being made. */
     void make(Source source) {
+        make(source, DiskPressure.NONE);
+    }
+
+    /** The same for a snapshot that frees disk space or memory, and so may borrow half of the disk's reserve. */
+    void makeToFree(Source source) {
+        make(source, DiskPressure.LOW);
+    }
+
+    private void make(Source source, DiskPressure tolerated) {
         if (busy) {
             waiting = Math.max(waiting, 1);
             return;
@@ -164,7 +174,7 @@ final class SnapshotSchedule {
         frames = 0;
         long since = world.clock().monotonicNanos();
         Snapshots.Subject subject = source.subject();
-        SnapshotWriter writer = snapshots.writer(subject);
+        SnapshotWriter writer = snapshots.writer(subject, tolerated);
         new SteppedWork(
                         world,
                         writer::step,

@@ -246,7 +246,7 @@ public final class Upkeep {
     private void checkpoint(long gainBytes) {
         consensus.mark();
         if (schedule.pays(sequence, gainBytes)) {
-            schedule.make(present);
+            schedule.makeToFree(present);
         }
     }
 
