@@ -18,8 +18,10 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.node.Limits;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.restart.Machine;
 import java.io.IOException;
@@ -38,6 +40,7 @@ final class BatchPath<S> {
     private final BatchReader reader;
     private final BatchResults results;
     private final BatchContext around = new BatchContext(Caller.node(0), List.of(), Optional.empty(), Optional.empty());
+    private final List<Command<S>> submitted = new ArrayList<>();
     private int unusualCount;
     private int packedCount;
 
@@ -80,6 +83,7 @@ final class BatchPath<S> {
     /** The answer of the edge when every item is a record. */
     String byRecords(byte[] body) {
         Records items = new Records();
+        submitted.clear();
         Optional<Malformed> why = reader.read(body, items);
         if (why.isPresent()) {
             return why.toString();
@@ -91,7 +95,7 @@ final class BatchPath<S> {
         }
         machine.runUntil(() -> replies.stream().allMatch(Optional::isPresent));
         List<Reply> all = replies.stream().map(Optional::orElseThrow).toList();
-        return HighestPositions.of(all) + " " + results.json(items.list, all);
+        return HighestPositions.of(all) + " " + results.json(items.list, all) + submitted;
     }
 
     /** Submits a parsed request to the partition, and appends its reply. */
@@ -107,6 +111,7 @@ final class BatchPath<S> {
             replies.set(place, Optional.of(Reply.of(bad.why())));
             return;
         }
+        submitted.add(((Read.Good<Verb.Intent<S>>) intent).value().command());
         machine.partition()
                 .submit(
                         feature,
@@ -129,16 +134,17 @@ final class BatchPath<S> {
         int[] places = IntStream.range(0, commands.count())
                 .filter(i -> commands.partition(i, 1) == 0)
                 .toArray();
-        for (int place : places) {
-            packedCount +=
-                    PackedEvents.compare(commands, place, machine.partition().committed(feature)) ? 1 : 0;
-        }
         boolean[] done = {places.length == 0};
         if (!done[0]) {
             machine.partition().submit(feature, commands, places, () -> done[0] = true);
         }
         machine.runUntil(() -> done[0]);
-        return HighestPositions.of(packer.outcomes()) + " " + results.json(packer);
+        submitted.clear();
+        for (int place : places) {
+            submitted.add(((PackedItems<S>) commands).command(place));
+            packedCount += packer.outcomes().answer(place).isEmpty() ? 1 : 0;
+        }
+        return HighestPositions.of(packer.outcomes()) + " " + results.json(packer) + submitted;
     }
 
     /** The number of items so far that needed no record to be decided. */

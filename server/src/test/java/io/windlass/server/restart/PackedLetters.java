@@ -48,13 +48,12 @@ final class PackedLetters implements PackedItems<String> {
     }
 
     @Override
-    public long touch(String state, int index) {
-        return letters.get(index).touch(state);
-    }
-
-    @Override
-    public long touchBehind(String state, int index) {
-        return 0;
+    public long prefetch(String state, int[] group) {
+        long touched = 0;
+        for (int index : group) {
+            touched += letters.get(index).touch(state);
+        }
+        return touched;
     }
 
     @Override

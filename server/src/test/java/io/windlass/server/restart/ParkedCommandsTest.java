@@ -163,16 +163,6 @@ class ParkedCommandsTest {
         }
 
         @Override
-        public long touch(S state, int index) {
-            return command(index).touch(state);
-        }
-
-        @Override
-        public long touchBehind(S state, int index) {
-            return command(index).touchBehind(state);
-        }
-
-        @Override
         public Optional<Event<S>> usual(S state, int index, Moment moment) {
             return Optional.empty();
         }

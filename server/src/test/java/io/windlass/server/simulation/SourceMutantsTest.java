@@ -68,18 +68,18 @@ public class SourceMutantsTest {
                             "true"),
                     ""),
             new Planted(
-                    "the usual path does not look for the id",
+                    "the stages decide an id that was used",
                     new SourceMutant(
-                            WALLET + "ledger/LocalTransfer.java", "&& !wallets.isUsed(source, idHigh, idLow)", ""),
-                    "duplicate key"),
+                            WALLET + "ledger/TransferArrays.java",
+                            "return ids.addIfAbsent(i);",
+                            "return ids.addIfAbsent(i) || true;"),
+                    ""),
             new Planted(
-                    "the usual path ignores a frozen destination",
+                    "the stages ignore a frozen destination",
                     new SourceMutant(
-                            WALLET + "ledger/LocalTransfer.java",
-                            "&& Transfer.refusal(source, destination, amount, currency).isEmpty();",
-                            "&& Transfer.refusal(source, destination, amount, currency)"
-                                    + ".filter(no -> no != WalletRejection"
-                                    + ".DESTINATION_FROZEN).isEmpty();"),
+                            WALLET + "ledger/StagedTransfers.java",
+                            "refusal.isPresent()",
+                            "refusal.filter(no -> no != WalletRejection.DESTINATION_FROZEN).isPresent()"),
                     "I10"),
             new Planted(
                     "a packed transfer across partitions is done in one",

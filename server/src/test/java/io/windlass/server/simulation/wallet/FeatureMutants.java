@@ -17,8 +17,10 @@ import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
+import io.windlass.kernel.table.AppendBatch;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowBatch;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowCursor;
 import io.windlass.kernel.table.RowType;
@@ -247,9 +249,15 @@ public final class FeatureMutants {
             return rows.lookUp(key);
         }
 
+        /** The stages have their own planted bugs. */
         @Override
-        public void append(long[] row) {
-            put(type.read(row, 0));
+        public RowBatch batch(int capacity) {
+            return rows.batch(capacity);
+        }
+
+        @Override
+        public AppendBatch appendBatch(int capacity) {
+            return rows.appendBatch(capacity);
         }
 
         @Override

@@ -99,16 +99,6 @@ final class PackedWrites<S> implements PackedItems<S> {
     }
 
     @Override
-    public long touch(S state, int index) {
-        return command(index).touch(state);
-    }
-
-    @Override
-    public long touchBehind(S state, int index) {
-        return command(index).touchBehind(state);
-    }
-
-    @Override
     public Optional<Event<S>> usual(S state, int index, Moment moment) {
         return feature.decide(command(index), state, moment) instanceof Outcome.Logged<S> logged
                         && logged.events().size() == 1

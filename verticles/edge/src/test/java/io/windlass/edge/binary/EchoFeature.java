@@ -63,12 +63,7 @@ final class EchoFeature
         }
 
         @Override
-        public long touch(Nothing state, int index) {
-            return 0;
-        }
-
-        @Override
-        public long touchBehind(Nothing state, int index) {
+        public long prefetch(Nothing state, int[] group) {
             return 0;
         }
 

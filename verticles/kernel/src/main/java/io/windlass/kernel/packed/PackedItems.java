@@ -17,4 +17,16 @@ public non-sealed interface PackedItems<S> extends PackedCommands<S> {
     default Read<Command<S>> command(S state, int index) {
         return Read.good(command(index));
     }
+
+    @Override
+    default long prefetch(S state, int[] group) {
+        long touched = 0;
+        for (int index : group) {
+            touched += command(index).touch(state);
+        }
+        for (int index : group) {
+            touched += command(index).touchBehind(state);
+        }
+        return touched;
+    }
 }

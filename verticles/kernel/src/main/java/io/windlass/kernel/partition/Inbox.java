@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  * later items of its {@linkplain InboxItem#lane lane}.
  */
 final class Inbox {
-    private static final int GROUP = 32;
+    static final int GROUP = 32;
 
     /** Parked items are visited again after each fetch, so their number and that of their lanes are bounded. */
     private static final int PARKED_MAX = 4_096;

@@ -14,25 +14,16 @@ import io.windlass.kernel.table.RowType;
 public record DecidedId(Id128 scope, Id128 id, long sequence, long bodyHash) {
     public static final int WORDS = 6;
 
-    private static final int SEQUENCE = 4;
+    /** The words of a row. The scope and the id have two each, the high one first. */
+    public static final int SCOPE = 0;
+
+    public static final int ID = 2;
+    public static final int SEQUENCE = 4;
+    public static final int BODY_HASH = 5;
 
     /** Declares a table of ids. Ids are kept forever, so the oldest are evicted to the archive. */
     public static RowType<DecidedId> rows(String name) {
         return new Layout(name);
-    }
-
-    /** Encodes the scope and the id of the row that begins at {@code at}. */
-    public static void writeKey(long scopeHigh, long scopeLow, long idHigh, long idLow, long[] words, int at) {
-        words[at] = scopeHigh;
-        words[at + 1] = scopeLow;
-        words[at + 2] = idHigh;
-        words[at + 3] = idLow;
-    }
-
-    /** Encodes the rest of that row. */
-    public static void writeOutcome(long sequence, long bodyHash, long[] words, int at) {
-        words[at + SEQUENCE] = sequence;
-        words[at + 5] = bodyHash;
     }
 
     private record Layout(String name) implements RowType<DecidedId> {
@@ -63,8 +54,12 @@ public record DecidedId(Id128 scope, Id128 id, long sequence, long bodyHash) {
 
         @Override
         public void write(DecidedId row, long[] words, int at) {
-            writeKey(row.scope.high(), row.scope.low(), row.id.high(), row.id.low(), words, at);
-            writeOutcome(row.sequence, row.bodyHash, words, at);
+            words[at + SCOPE] = row.scope.high();
+            words[at + SCOPE + 1] = row.scope.low();
+            words[at + ID] = row.id.high();
+            words[at + ID + 1] = row.id.low();
+            words[at + SEQUENCE] = row.sequence;
+            words[at + BODY_HASH] = row.bodyHash;
         }
 
         @Override

@@ -17,4 +17,9 @@ public record Moment(int partition, long sequence, long timeNanos) {
     public String position(long otherSequence) {
         return partition + ":" + otherSequence;
     }
+
+    /** The moment of a later event in the same frame. */
+    public Moment after(int events) {
+        return new Moment(partition, sequence + events, timeNanos);
+    }
 }

@@ -78,6 +78,20 @@ final class Chunks {
         return (number & MASK) * words;
     }
 
+    /** Prefetches the rows with these numbers, except -1. The result has no meaning. */
+    long prefetch(int[] numbers, int rows) {
+        long touched = 0;
+        for (int i = 0; i < rows; i++) {
+            touched += numbers[i] < 0 ? 0 : touch(chunk(numbers[i]), offset(numbers[i]), words);
+        }
+        return touched;
+    }
+
+    /** Prefetches the start, middle and end of a row, which spans up to three cache lines. */
+    static long touch(long[] chunk, int at, int words) {
+        return chunk[at] + chunk[at + (words >> 1)] + chunk[at + words - 1];
+    }
+
     /** Allocates a row and returns its number. */
     int append() {
         if ((count & MASK) == 0) {

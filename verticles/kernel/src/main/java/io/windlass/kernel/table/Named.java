@@ -43,23 +43,27 @@ final class Named {
         count++;
     }
 
+    /** Adds the keys of encoded rows, and returns the number of the first. */
+    int addAll(RowType<?> type, long[] rows, long[] ofKeys, int added) {
+        int width = type.words();
+        int keyWords = type.keyWords();
+        int timeWord = type.timeWord();
+        for (int i = 0; i < added; i++) {
+            int at = i * width;
+            long second = Key.word(rows, at, keyWords, 1);
+            long third = Key.word(rows, at, keyWords, 2);
+            add(ofKeys[i], timeWord, rows[at], second, third, Key.word(rows, at, keyWords, 3));
+        }
+        return count - added;
+    }
+
     /**
-     * Tests all new keys against the filters. Each filter is first prefetched in a tight loop, so
-     * that cache misses overlap.
+     * Tests all new keys against the filters.
      *
      * @param doubtful receives the index of each key that may be in a file
      */
     void settle(Filters filters, IntConsumer doubtful) {
-        for (int filter = 0; filter < filters.size(); filter++) {
-            for (int i = settled; i < count; i++) {
-                touched += filters.near(filter, hashes[i]);
-            }
-            for (int i = settled; i < count; i++) {
-                if (filters.mayHold(filter, hashes[i])) {
-                    mayBeInFile[i] = true;
-                }
-            }
-        }
+        touched += filters.markHeld(hashes, settled, count, mayBeInFile);
         for (int i = settled; i < count; i++) {
             mayBeInFile[i] |= filters.mayHoldTimed(hashes[i], times[i]);
             if (mayBeInFile[i]) {
@@ -85,7 +89,7 @@ final class Named {
     }
 
     boolean mayBeInFile(int number) {
-        return mayBeInFile[number];
+        return number >= settled || mayBeInFile[number];
     }
 
     /**
@@ -105,13 +109,6 @@ final class Named {
             }
         }
         return -1;
-    }
-
-    /** Moves over the key that is expected next, if it is this one and no filter has it. */
-    boolean skipIfInNoFile(long first, long second, long third, long fourth) {
-        boolean isSkipped = next < settled && !mayBeInFile[next] && is(next, first, second, third, fourth);
-        next += isSkipped ? 1 : 0;
-        return isSkipped;
     }
 
     private boolean is(int number, long first, long second, long third, long fourth) {

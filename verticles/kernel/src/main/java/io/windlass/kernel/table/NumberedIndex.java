@@ -39,6 +39,14 @@ final class NumberedIndex implements RowIndex {
         return row >= 0 && row < rows.count() ? (int) row : -1;
     }
 
+    @Override
+    public long locate(long[] keys, int at, int stride, int count, int[] positions) {
+        for (int i = 0; i < count; i++) {
+            positions[i] = likely(keys[at + i * stride], 0, 0, 0);
+        }
+        return 0;
+    }
+
     /** Prefetches nothing: this index has no slots. */
     @Override
     public long near(long hash) {

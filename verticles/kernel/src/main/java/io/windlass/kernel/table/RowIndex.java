@@ -49,4 +49,10 @@ interface RowIndex {
 
     /** The memory held, in bytes. */
     long memoryBytes();
+
+    /**
+     * Sets the position of the row that probably has each key, or -1 if none has. Reads no row. The keys begin at
+     * {@code at}, {@code stride} words apart. The result has no meaning.
+     */
+    long locate(long[] keys, int at, int stride, int count, int[] positions);
 }

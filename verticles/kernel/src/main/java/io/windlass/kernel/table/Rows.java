@@ -30,11 +30,6 @@ public interface Rows<R> {
         return find(key).isPresent();
     }
 
-    /** The same for the words of a key; an ageing table needs no object for them. */
-    default boolean contains(long first, long second, long third, long fourth) {
-        return contains(new Key(first, second, third, fourth));
-    }
-
     /**
      * Reads one word of the row with the one-word {@code key}, which must exist. Cheaper than
      * decoding the row.
@@ -59,11 +54,6 @@ public interface Rows<R> {
     /** Inserts a row whose key is known to be absent. Called by events only. */
     default void add(R row) {
         put(row);
-    }
-
-    /** The same for an encoded row of an append-only table. */
-    default void append(long[] row) {
-        throw new Invariant("only append-only tables take encoded rows");
     }
 
     /** Changes the row with the one-word {@code key}, which must exist. Called by events only. */
@@ -139,11 +129,6 @@ public interface Rows<R> {
         return touch(key);
     }
 
-    /** The same for the words of a key. */
-    default long need(long first, long second, long third, long fourth) {
-        return need(new Key(first, second, third, fourth));
-    }
-
     /** Prefetches the row with the one-word {@code key}. The result has no meaning. */
     default long touchRow(long key) {
         return 0;
@@ -151,4 +136,14 @@ public interface Rows<R> {
 
     /** Reserves capacity for a total of {@code rows} committed rows, before many are added. */
     default void reserve(int rows) {}
+
+    /** A reusable look-up of up to {@code capacity} keys, in a table whose rows change. */
+    default RowBatch batch(int capacity) {
+        throw new Invariant("these rows are not found in batches");
+    }
+
+    /** A reusable batch of up to {@code capacity} new rows, for an ageing table. */
+    default AppendBatch appendBatch(int capacity) {
+        throw new Invariant("these rows are not added in batches");
+    }
 }

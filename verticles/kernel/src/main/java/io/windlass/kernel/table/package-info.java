@@ -32,8 +32,7 @@
  * commits. Keys are passed as words, and the most frequent event is applied directly from its
  * bytes, because allocations push rows out of the CPU cache.
  *
- * <p>A commit does not read the row that it overwrites, which is probably no longer cached: the sum
- * that the digest needs was computed when the decision copied the row. Nor does a commit clear the
- * index entry of a pending numbered row.
+ * <p>{@link io.windlass.kernel.table.RowBatch} and {@link io.windlass.kernel.table.AppendBatch} take the keys of
+ * hundreds of commands through each of these steps together.
  */
 package io.windlass.kernel.table;

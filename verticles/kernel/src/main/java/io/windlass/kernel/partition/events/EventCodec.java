@@ -1,5 +1,7 @@
 package io.windlass.kernel.partition.events;
 
+import static io.windlass.kernel.feature.EncodedEvents.HEAD_BYTES;
+
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
@@ -30,7 +32,6 @@ import java.util.Optional;
  * </pre>
  */
 public final class EventCodec {
-    private static final int HEAD_BYTES = 8;
     private static final int VERSION_SHIFT = 16;
 
     private final Map<Integer, Known<?>> known = new HashMap<>();
@@ -38,6 +39,7 @@ public final class EventCodec {
     private final Map<Integer, Integer> formats = new HashMap<>();
     private final Map<Integer, String> names = new HashMap<>();
     private final Optional<Hosted<Formats>> formatState;
+    final List<Hosted<?>> features;
     private int newestFormat;
     private Known<?> last;
     private int writtenType = -1;
@@ -64,17 +66,8 @@ public final class EventCodec {
             return fast.isEmpty() ? type.number() : fast.get().shownType(type, body);
         }
 
-        /** Applies the next event if its feature can do so without decoding it. */
-        boolean replay(Source body, Moment moment) {
-            return fast.isPresent() && fast.get().replay(type, body, hosted.committed(), moment);
-        }
-
         boolean isOf(int number, int version) {
             return type.number() == number && type.version() == version;
-        }
-
-        long touch(Source body, boolean behind) {
-            return fast.isEmpty() ? 0 : fast.get().touch(type, body, hosted.committed(), behind);
         }
     }
 
@@ -108,6 +101,7 @@ public final class EventCodec {
 
     EventCodec(List<Hosted<?>> features, Optional<Hosted<Formats>> formatState) {
         this.formatState = formatState;
+        this.features = features;
         features.forEach(this::learn);
     }
 
@@ -124,8 +118,17 @@ public final class EventCodec {
     /** Appends {@code event} to {@code sink}. */
     public void write(Event<?> event, Sink sink) {
         int start = sink.length();
-        sink.u32(0).u16(event.type()).u8(newest(event.type())).u8(0);
-        event.write(sink);
+        event.write(writeHead(event.type(), sink));
+        writeLength(start, sink);
+    }
+
+    /** Appends the head of an event, without its length. Returns {@code sink}. */
+    public Sink writeHead(int type, Sink sink) {
+        return sink.u64((long) (type | newest(type) << VERSION_SHIFT) << Integer.SIZE);
+    }
+
+    /** Completes the head at {@code start}, behind which the body was written. */
+    public static void writeLength(int start, Sink sink) {
         sink.u32At(start, sink.length() - start);
     }
 
@@ -162,27 +165,6 @@ public final class EventCodec {
         return shown.type() == found.stored.type()
                 ? found
                 : new Found<>(found.hosted, names.get(shown.type()), shown, found.stored);
-    }
-
-    /** Applies the next event to the committed rows and advances past it. */
-    void replay(Source source, Moment moment) {
-        int start = source.position();
-        if (head(source).replay(source, moment)) {
-            source.position(end);
-        } else {
-            source.position(start);
-            read(source).replay(moment);
-        }
-    }
-
-    /** Advances past {@code count} events, prefetching the rows they will change. */
-    long touch(Source source, int count, boolean behind) {
-        long touched = 0;
-        for (int i = 0; i < count; i++) {
-            touched += head(source).touch(source, behind);
-            source.position(end);
-        }
-        return touched;
     }
 
     /** Moves from the head of an event to its body and finds its {@link #end}. */

@@ -1,9 +1,13 @@
 package io.windlass.kernel.partition.events;
 
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.feature.EncodedEvents;
+import io.windlass.kernel.feature.FastReplayFeature;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Tables;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Applies the events of frames that another node or an earlier run decided.
@@ -12,11 +16,11 @@ import io.windlass.kernel.table.Tables;
  * therefore prefetched before the first event is applied.
  */
 public final class Replay {
-    private static final int GROUP = 32;
 
     private final int partition;
     private final EventCodec codec;
     private final Tables tables;
+    private final List<Undecoded<?>> fast = new ArrayList<>();
     private long frames;
     private long applied;
 
@@ -28,6 +32,13 @@ public final class Replay {
         this.partition = partition;
         this.codec = codec;
         this.tables = tables;
+        codec.features.forEach(this::addIfFast);
+    }
+
+    private <S> void addIfFast(Hosted<S> hosted) {
+        if (hosted.feature() instanceof FastReplayFeature<S> feature) {
+            fast.add(new Undecoded<>(feature, hosted.committed()));
+        }
     }
 
     /** The number of frames that were replayed. */
@@ -46,19 +57,36 @@ public final class Replay {
         applied += events.count();
         int writer = codec.writer(partition);
         Source source = new Source(events.bytes());
-        for (int from = 0; from < events.count(); from += GROUP) {
-            int size = Math.min(GROUP, events.count() - from);
-            int start = source.position();
-            touched += codec.touch(source, size, false);
-            source.position(start);
-            touched += codec.touch(source, size, true);
-            source.position(start);
-            for (int i = 0; i < size; i++) {
-                long sequence = events.firstSequence() + from + i;
-                codec.replay(source, new Moment(writer, sequence, events.timeNanos()));
+        EncodedEvents group = new EncodedEvents(events.bytes(), events.count(), events.firstSequence());
+        while (group.nextGroup()) {
+            for (Undecoded<?> feature : fast) {
+                touched += feature.prefetch(group);
+            }
+            for (int next = applyUndecoded(group, 0); next < group.count(); next = applyUndecoded(group, next + 1)) {
+                source.position(group.head(next));
+                codec.read(source).replay(new Moment(writer, group.sequence(next), events.timeNanos()));
             }
         }
         codec.endFrame(events.count());
         tables.settled();
+    }
+
+    /** Returns the first event from {@code from} on that has to be decoded. */
+    private int applyUndecoded(EncodedEvents group, int from) {
+        int next = from;
+        for (int i = 0; i < fast.size(); i++) {
+            next = fast.get(i).replay(group, next);
+        }
+        return next;
+    }
+
+    private record Undecoded<S>(FastReplayFeature<S> feature, S committed) {
+        long prefetch(EncodedEvents group) {
+            return feature.prefetch(group, committed);
+        }
+
+        int replay(EncodedEvents group, int from) {
+            return feature.replay(group, from, committed);
+        }
     }
 }

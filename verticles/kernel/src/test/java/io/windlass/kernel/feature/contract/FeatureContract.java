@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -14,7 +13,6 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.SavedTables;
 import io.windlass.kernel.table.Tables;
@@ -228,29 +226,9 @@ public final class FeatureContract {
         assertEquals(live.tables().digest(), replayed.digest(), "replay has another digest");
         assertArrayEquals(expected, SavedTables.save(loaded), "a snapshot and its log lead to other rows");
         assertEquals(live.tables().digest(), loaded.digest(), "a snapshot has another digest");
-        checkReplayFromBytes(feature, live, expected);
-    }
-
-    private static <S> void checkReplayFromBytes(Feature<S> feature, LiveRun<S> live, byte[] expected) {
-        Tables tables = new Tables(feature.tables());
-        S state = feature.state(tables.committed());
-        touchAll(feature, live, state);
-        for (LiveRun.Entry entry : live.log()) {
-            MessageType<Event<S>> type = live.type(entry);
-            if (!(feature instanceof FastReplayFeature<S> fast
-                    && fast.replay(type, new Source(entry.bytes()), state, entry.moment()))) {
-                live.event(entry).evolve(state, entry.moment());
-            }
-        }
-        assertArrayEquals(expected, SavedTables.save(tables), "bytes lead to other rows");
-    }
-
-    private static <S> void touchAll(Feature<S> feature, LiveRun<S> live, S state) {
-        for (LiveRun.Entry entry : live.log()) {
-            if (feature instanceof FastReplayFeature<S> fast) {
-                fast.touch(live.type(entry), new Source(entry.bytes()), state, false);
-                fast.touch(live.type(entry), new Source(entry.bytes()), state, true);
-            }
+        if (feature instanceof FastReplayFeature<S>) {
+            assertArrayEquals(
+                    expected, SavedTables.save(live.followed(live.log().size())), "bytes lead to other rows");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.windlass.kernel.feature.contract;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.wire.Sink;
@@ -14,8 +13,11 @@ import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.feature.SharingFeature;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.partition.events.EventCodec;
+import io.windlass.kernel.partition.events.FeatureStates;
+import io.windlass.kernel.partition.events.Replay;
+import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
@@ -170,36 +172,28 @@ public final class LiveRun<S> {
         return answer;
     }
 
-    /**
-     * Decides a packed command as the kernel does, and checks that the outcome equals that of the
-     * command object.
-     */
-    public void submit(Packed<S> packed, int index) {
-        Moment moment = next();
-        aged.fetch(tables.ageing().decided(), () -> {
-            packed.touch(readOnly, index);
-            packed.touchBehind(readOnly, index);
-        });
-        Optional<Event<S>> usual = packed.usual(readOnly, index, moment);
-        Read<Command<S>> read = packed.command(readOnly, index);
-        if (usual.isPresent()) {
-            Event<S> event = usual.get();
-            Command<S> command = ((Read.Good<Command<S>>) read).value();
-            List<Event<S>> events = ((Outcome.Logged<S>) command.decide(readOnly, moment)).events();
-            assertEquals(List.of(event.type()), events.stream().map(Event::type).toList(), "not as usual");
-            // The packed event may be a view of the rows, so it is written before they change.
-            Sink written = new Sink(0);
-            event.compact().write(written);
-            packed.logged(index, event, moment);
-            submit(command);
-            assertArrayEquals(log.get(log.size() - 1).bytes(), written.toBytes(), "not the usual bytes");
-            Coverage.SUITE.add(PackedContract.fastPath(packed));
-        } else if (read instanceof Read.Good<Command<S>> good) {
-            Answer answer = submit(good.value());
-            packed.answered(index, answer, replayed);
-        } else {
-            packed.answered(index, ((Read.Bad<Command<S>>) read).why(), false);
+    /** Decides packed commands in one group, and returns how many were decided together; see {@link CheckedFrame}. */
+    public int submit(PackedCommands<S> packed, int... group) {
+        replayed = false;
+        return new CheckedFrame<>(this, packed, group).decideAll();
+    }
+
+    /** The tables of a follower that gets the first {@code count} events. */
+    public Tables followed(int count) {
+        FeatureStates follower = new FeatureStates(List.of(feature));
+        EventCodec codec = follower.newCodec();
+        Replay replay = new Replay(partition, codec, follower.tables());
+        for (int next = 0; next < count; ) {
+            Moment first = log.get(next).moment();
+            List<Entry> frame = log.subList(next, count).stream()
+                    .takeWhile(entry -> entry.moment().timeNanos() == first.timeNanos())
+                    .toList();
+            Sink bytes = new Sink(0);
+            frame.forEach(entry -> codec.write(event(entry), bytes));
+            replay.frame(new Consensus.Proposal(first.sequence(), first.timeNanos(), frame.size(), bytes.toBytes()));
+            next += frame.size();
         }
+        return follower.tables();
     }
 
     /** The outcome that a command would have now. */

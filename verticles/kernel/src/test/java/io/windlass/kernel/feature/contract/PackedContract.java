@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.protocol.PackedKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ final class PackedContract<S> {
         return List.of(fastPath(sample), repetition(sample));
     }
 
-    static String fastPath(Packed<?> packed) {
+    static String fastPath(PackedCommands<?> packed) {
         return packed.getClass().getSimpleName() + " on the fast path";
     }
 

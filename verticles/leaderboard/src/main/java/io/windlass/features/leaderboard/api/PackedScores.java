@@ -88,15 +88,14 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     }
 
     @Override
-    public long touch(Leaderboards state, int index) {
-        return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
-                ? good.value().touch(state)
-                : 0;
-    }
-
-    @Override
-    public long touchBehind(Leaderboards state, int index) {
-        return 0;
+    public long prefetch(Leaderboards state, int[] group) {
+        long touched = 0;
+        for (int index : group) {
+            if (command(state, index) instanceof Read.Good<Command<Leaderboards>> good) {
+                touched += good.value().touch(state);
+            }
+        }
+        return touched;
     }
 
     @Override

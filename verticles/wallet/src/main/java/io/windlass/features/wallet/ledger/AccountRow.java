@@ -66,7 +66,18 @@ public record AccountRow(
         return (int) packed & 0xFF;
     }
 
-    /** Sets the posted balance; the in-place equivalent of {@link Balances#nextPosted}. */
+    static boolean isCustomer(long packed) {
+        return kindCode(packed) == AccountKind.CUSTOMER.code();
+    }
+
+    /** Sets the posted balance in place, as {@link Balances#nextPosted} would, and returns the new version. */
+    static long post(long[] words, int at, long posted, long sequence) {
+        words[at + POSTED] = posted;
+        words[at + LAST_SEQUENCE] = sequence;
+        return ++words[at + VERSION];
+    }
+
+    /** A reusable {@link #post}. */
     static final class Post implements RowChange {
         private long posted;
         private long sequence;
@@ -85,9 +96,7 @@ public record AccountRow(
 
         @Override
         public void apply(long[] words, int at) {
-            words[at + POSTED] = posted;
-            version = ++words[at + VERSION];
-            words[at + LAST_SEQUENCE] = sequence;
+            version = post(words, at, posted, sequence);
         }
     }
 

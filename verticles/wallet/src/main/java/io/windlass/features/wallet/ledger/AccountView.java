@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.table.RowCursor;
@@ -26,18 +25,6 @@ public record AccountView(RowCursor row) {
         return new Id128(row.word(AccountRow.NAME), row.word(AccountRow.NAME + 1));
     }
 
-    long nameHigh() {
-        return row.word(AccountRow.NAME);
-    }
-
-    long nameLow() {
-        return row.word(AccountRow.NAME + 1);
-    }
-
-    public boolean isNamed(Id128 name) {
-        return row.word(AccountRow.NAME) == name.high() && row.word(AccountRow.NAME + 1) == name.low();
-    }
-
     public int tenant() {
         return AccountRow.tenant(row.word(AccountRow.PACKED));
     }
@@ -47,7 +34,7 @@ public record AccountView(RowCursor row) {
     }
 
     public boolean isCustomer() {
-        return AccountRow.kindCode(row.word(AccountRow.PACKED)) == AccountKind.CUSTOMER.code();
+        return AccountRow.isCustomer(row.word(AccountRow.PACKED));
     }
 
     public AccountState state() {

@@ -9,8 +9,9 @@ import io.windlass.kernel.record.RecordEvent;
  * @param cause the command
  * @param denial the reason for the refusal
  */
-@Message(value = 0x0197, format = Crossings.FORMAT)
+@Message(value = NotedRefused.TYPE, format = Crossings.FORMAT)
 public record NotedRefused(NotedTransfer cause, Denial denial) implements RefusalEvent, RecordEvent<Wallets> {
+    static final int TYPE = 0x0197;
 
     @Override
     public Transfer transfer(Wallets state) {

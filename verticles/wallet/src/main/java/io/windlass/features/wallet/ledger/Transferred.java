@@ -1,6 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.base.wire.Id128;
+import static io.windlass.base.wire.LittleEndian.u16;
+import static io.windlass.base.wire.LittleEndian.u64;
+
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
@@ -36,7 +38,6 @@ import java.util.function.Consumer;
 public record Transferred(CommandId id, int tenant, int currency, long amount, long bodyHash, Side from, Side to)
         implements TransferEvent {
     private static final int ID_TEXT = 1;
-    private static final int ID_AT = 8;
     static final int LEVEL_BITS = 4;
     private static final int LEVEL_MASK = 0xF;
 
@@ -93,33 +94,7 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
     public void evolve(Wallets state, Moment moment) {
         state.post(from.handle, from.posted, moment.sequence());
         state.post(to.handle, to.posted, moment.sequence());
-        decide(state, from.handle, id.value(), bodyHash, moment);
-    }
-
-    private static void decide(Wallets state, long debited, Id128 id, long bodyHash, Moment moment) {
-        state.decide(new DecidedId(state.nameOf(debited), id, moment.sequence(), bodyHash));
-    }
-
-    /** Does the same as {@link #evolve} from the event's body; see the layout above. */
-    public static void replay(Source body, Wallets state, Moment moment) {
-        body.position(body.position() + ID_AT);
-        Id128 value = body.u128();
-        long debited = body.u64();
-        long credited = body.u64();
-        body.u64();
-        long bodyHash = body.u64();
-        state.post(debited, body.u64(), moment.sequence());
-        state.post(credited, body.u64(), moment.sequence());
-        decide(state, debited, value, bodyHash, moment);
-    }
-
-    /** Prefetches the rows that an event with this body will change; see the layout above. */
-    public static long touch(Source body, Wallets state, boolean behind) {
-        int start = body.position();
-        body.position(start + ID_AT);
-        Id128 value = body.u128();
-        long debited = body.u64();
-        return behind ? state.touchId(debited, value) : state.touchAccount(debited) ^ state.touchAccount(body.u64());
+        state.decide(new DecidedId(state.nameOf(from.handle), id.value(), moment.sequence(), bodyHash));
     }
 
     @Override
@@ -163,6 +138,15 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
     @Override
     public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
         counter.accept(EventNames.TRANSFER_SUCCEEDED);
+    }
+
+    /** Reads the body at {@code at} into the place {@code i}, by the offsets of the layout above. */
+    static void read(byte[] frame, int at, TransferArrays transfers, int i) {
+        transfers.set(i, u64(frame, at + 8), u64(frame, at + 16), u64(frame, at + 40), u16(frame, at + 2));
+        transfers.setHandles(i, u64(frame, at + 24), u64(frame, at + 32));
+        transfers.setBodyHash(i, u64(frame, at + 48));
+        transfers.balances[2 * i] = u64(frame, at + 56);
+        transfers.balances[2 * i + 1] = u64(frame, at + 64);
     }
 
     static Transferred read(Source source) {

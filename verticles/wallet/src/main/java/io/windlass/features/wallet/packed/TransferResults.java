@@ -4,6 +4,7 @@ import io.windlass.base.layout.ResultLayout;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Settled;
+import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
@@ -34,6 +35,12 @@ record TransferResults(PackedResults results, boolean tellsTo) {
         if (answer instanceof Rejected rejected && rejected.members() instanceof Refusal refusal) {
             results.stands(index, refusal.moment());
         }
+    }
+
+    /** Notes a refusal that was logged at {@code moment}. */
+    void refused(int index, WalletRejection why, Moment moment) {
+        results.refused(index, why.number(), 0);
+        results.stands(index, moment);
     }
 
     /** Notes that a transfer to another partition has begun, or has succeeded. */

@@ -1,13 +1,11 @@
 package io.windlass.features.wallet.packed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.TransferLayout;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.LittleEndian;
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.NaiveWallet;
 import io.windlass.features.wallet.NaiveWallet.Fate;
 import io.windlass.features.wallet.NaiveWallet.Order;
@@ -17,18 +15,28 @@ import io.windlass.features.wallet.WalletFixture;
 import io.windlass.features.wallet.accounts.AccountCommand.FreezeAccount;
 import io.windlass.features.wallet.accounts.AccountCommand.Target;
 import io.windlass.features.wallet.accounts.AccountCommand.UnfreezeAccount;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransferArrays;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Direction;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.packed.ItemOutcomes;
+import io.windlass.kernel.packed.ItemTexts;
 import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
-import io.windlass.kernel.table.Tables;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +45,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Compares the decided and the committed rows with a model of maps and big numbers, under a mix of
@@ -67,8 +77,10 @@ class PackedModelProperties {
         committed = new Cut(decided.copy(), wallet.logged());
         for (int i = 0; i < STEPS; i++) {
             int dice = random.nextInt(100);
-            if (dice < 60) {
+            if (dice < 45) {
                 sendPacked(random);
+            } else if (dice < 60) {
+                sendWritten(random);
             } else if (dice < 85) {
                 submit(draw(random));
             } else {
@@ -107,25 +119,62 @@ class PackedModelProperties {
         return decided.purses().get("bank").currency();
     }
 
+    /** Five accounts and a fifth of repeats make most transfers of a group depend on earlier ones. */
     private void sendPacked(Random random) {
-        List<Order> batch = new ArrayList<>();
-        int size = 1 + random.nextInt(6);
-        while (batch.size() < size) {
-            batch.add(draw(random));
-        }
+        int size = 1 + random.nextInt(random.nextInt(20) == 0 ? TransferArrays.CAPACITY : 6);
+        List<Order> batch = Stream.generate(() -> draw(random)).limit(size).toList();
         byte[] commands = new byte[size * TransferLayout.BYTES];
         for (int i = 0; i < size; i++) {
             write(batch.get(i), commands, i * TransferLayout.BYTES);
         }
-        Packed.Caller caller = new Packed.Caller(0, true);
-        Packed<Wallets> packed = PackedTransfers.open(caller, commands).orElseThrow();
+        Packed<Wallets> packed =
+                PackedTransfers.open(new Packed.Caller(0, true), commands).orElseThrow();
+        int logged = wallet.logged();
+        int together = live.submit(packed, IntStream.range(0, size).toArray());
         for (int i = 0; i < size; i++) {
             Order order = batch.get(i);
-            Optional<Fate> first = Optional.ofNullable(decided.fates().get(order.key()));
-            live.submit(packed, i);
-            decide(order);
-            compare(order, first.isPresent(), packed.results(), i * ResultLayout.BYTES);
+            boolean isKnown = decided.fates().containsKey(order.key());
+            if (!isKnown) {
+                decided.transfer(order, ++logged);
+                together -= order.from().equals("eva") ? 0 : 1;
+            }
+            compare(order, isKnown, packed.results(), i * ResultLayout.BYTES);
         }
+        assertEquals(logged, wallet.logged());
+        assertEquals(0, together, "each new transfer in its payer's currency stays in the stages");
+    }
+
+    /** A JSON batch with text ids and descriptions, some of which come twice. */
+    private void sendWritten(Random random) {
+        int size = 1 + random.nextInt(20);
+        TransferWords words = new TransferWords(0, new ItemTexts(1, 1), size);
+        ItemOutcomes outcomes = new ItemOutcomes(size);
+        List<Order> batch = new ArrayList<>();
+        while (batch.size() < size) {
+            Order like = draw(random);
+            Order order = new Order(-1 - like.id(), like.from(), like.to(), like.amount(), like.currency());
+            Transfer plain =
+                    Transfer.of(CommandId.of("t" + order.id()), 0, order.from(), order.to(), order.amount(), usd());
+            Command<Wallets> command =
+                    order.id() % 2 == 0 ? plain : new NotedTransfer(plain.with(Note.of("Miete März", Metadata.NONE)));
+            words.add(new Verb.Intent<>(Route.of(0, order.from()), command));
+            outcomes.add();
+            batch.add(order);
+        }
+        int logged = wallet.logged();
+        live.submit(
+                new WrittenTransfers(words, (Catalog) live.shared(), outcomes),
+                IntStream.range(0, size).toArray());
+        for (int i = 0; i < size; i++) {
+            Order order = batch.get(i);
+            if (!decided.fates().containsKey(order.key())) {
+                decided.transfer(order, ++logged);
+                assertEquals(
+                        decided.fates().get(order.key()).refusal(),
+                        outcomes.answer(i).map(answer -> ((Rejected) answer).rejection()));
+            }
+        }
+        assertEquals(logged, wallet.logged());
     }
 
     private void write(Order order, byte[] commands, int at) {
@@ -147,6 +196,12 @@ class PackedModelProperties {
         assertEquals(fate.refusal().map(WalletRejection::number).orElse(0), code);
         assertEquals(isKnown, (LittleEndian.u16(results, at + 6) & 1) == 1, "replayed");
         assertEquals(fate.sequence(), LittleEndian.u64(results, at + 8));
+        if (!isKnown && code == 0) {
+            assertEquals(
+                    decided.purses().get(order.from()).balance().longValueExact(), LittleEndian.u64(results, at + 24));
+            assertEquals(
+                    decided.purses().get(order.to()).balance().longValueExact(), LittleEndian.u64(results, at + 32));
+        }
     }
 
     private void submit(Order order) {
@@ -224,18 +279,6 @@ class PackedModelProperties {
 
     /** The state that a fresh start makes of the committed events. */
     private long digestOfReplay() {
-        Tables tables = new Tables(feature.tables());
-        Wallets state = feature.state(tables.committed());
-        for (LiveRun.Entry entry : live.log().subList(0, committed.events)) {
-            var type = feature.events().stream()
-                    .filter(one -> one.number() == entry.type())
-                    .findFirst()
-                    .orElseThrow();
-            if (!feature.replay(type, new Source(entry.bytes()), state, entry.moment())) {
-                live.event(entry).evolve(state, entry.moment());
-            }
-        }
-        assertTrue(committed.events <= wallet.logged());
-        return tables.digest();
+        return live.followed(committed.events).digest();
     }
 }

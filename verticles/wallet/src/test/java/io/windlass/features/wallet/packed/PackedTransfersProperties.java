@@ -2,29 +2,22 @@ package io.windlass.features.wallet.packed;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.layout.TransferLayout;
 import io.windlass.base.wire.Id128;
-import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.WalletFixture;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Amounts;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
-import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.Moment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -128,8 +121,7 @@ class PackedTransfersProperties {
         if (trouble.isPresent()) {
             Malformed why = ((Read.Bad<Command<Wallets>>) read).why();
             assertEquals(trouble.get(), why.code());
-            assertFalse(packed.usual(wallet.state(), 0, moment()).isPresent());
-            packed.answered(0, why, false);
+            assertEquals(0, wallet.live().submit(packed, 0));
             codes.add(code(packed));
             return;
         }
@@ -139,25 +131,19 @@ class PackedTransfersProperties {
         compare(record, packed, open(reads, bytes));
     }
 
+    /** The record comes second, and so gets the answer from the log. */
     private void compare(Transfer record, Packed<Wallets> packed, Packed<Wallets> asRecord) {
-        Optional<Event<Wallets>> usual = packed.usual(wallet.state(), 0, moment());
         int before = wallet.logged();
-        Answer answer = wallet.live().submit(record);
+        int together = wallet.live().submit(packed, 0);
         boolean isNew = wallet.logged() > before;
-        asRecord.answered(0, answer, !isNew);
-        codes.add(code(asRecord));
-        if (isNew && wallet.lastEvent() instanceof Transferred) {
-            LiveRun.Entry entry = wallet.live().log().get(wallet.logged() - 1);
-            assertTrue(usual.isPresent(), () -> "not usual: " + record);
-            assertArrayEquals(entry.bytes(), bytes(usual.get()));
-            packed.logged(0, usual.get(), entry.moment());
-            assertArrayEquals(asRecord.results(), packed.results());
-        } else {
-            assertFalse(usual.isPresent(), () -> "usual: " + record);
-            int code =
-                    answer instanceof Rejected rejected ? rejected.rejection().number() : 0;
-            assertTrue(answer instanceof Malformed || code == code(asRecord));
-            replays += code == 0 && !(answer instanceof Malformed) ? 1 : 0;
+        Answer answer = wallet.live().submit(record);
+        boolean isMismatch = code(packed) == WalletRejection.IDEMPOTENCY_MISMATCH.number();
+        asRecord.answered(0, answer, !isNew && !isMismatch && !(answer instanceof Malformed));
+        assertArrayEquals(asRecord.results(), packed.results(), record::toString);
+        codes.add(code(packed));
+        if (code(packed) == 0) {
+            assertEquals(isNew ? 1 : 0, together, record::toString);
+            replays += isNew ? 0 : 1;
         }
         wallet.live().commitAll();
     }
@@ -188,18 +174,6 @@ class PackedTransfersProperties {
             case 1 -> wallet.state().find(0, "eva").orElseThrow().profile().currency();
             default -> wallet.state().find(0, "bank").orElseThrow().profile().currency();
         };
-    }
-
-    /** About when the next event is: only ids look at it. */
-    private Moment moment() {
-        Moment last = wallet.live().log().get(wallet.logged() - 1).moment();
-        return new Moment(last.partition(), last.sequence() + 1, last.timeNanos());
-    }
-
-    private static byte[] bytes(Event<Wallets> event) {
-        Sink sink = new Sink(16);
-        event.write(sink);
-        return sink.toBytes();
     }
 
     private static byte[] bytes(Order order, long debit, long credit) {
