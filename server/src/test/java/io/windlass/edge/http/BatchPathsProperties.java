@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
  */
 class BatchPathsProperties {
     private static final int BATCHES = 12;
+    private static final List<String> LETTERS = List.of(
+            "} é € 😀 \u007f \u0085 \\u00E9 \\u0000 \\ud83d\\ude00 \\ud83d \\ude00 \\n \\/ \\\\ \\\"".split(" "));
 
     @Seeds(60)
     void bothWaysSayAndDoTheSame(long seed) {
@@ -33,6 +35,56 @@ class BatchPathsProperties {
         String answer = path.packed(body.getBytes(StandardCharsets.UTF_8));
         assertTrue(answer.contains("SUCCEEDED"), answer);
         assertEquals(0, path.unusualCount());
+    }
+
+    @Test
+    void lettersBeyondAsciiAreScannedAlsoBehindAnItemOfTheGeneralReader() {
+        BatchPath<?> path = BatchPath.fresh();
+        String items = String.join(
+                ",",
+                "{\"x\":[\"}\\\"\"]}",
+                described("é", "Müller 😀"),
+                described("\\u20ac", "\\u20ac".repeat(200)),
+                withMetadata("t-1", "ü", "\\ud83d\\ude00\\n"));
+
+        path.packed(("{\"transfers\":[" + items + "]}").getBytes(StandardCharsets.UTF_8));
+
+        assertEquals(1, path.unusualCount());
+    }
+
+    @Seeds(10)
+    void soTheyDoWithAnyLettersAndEscapesInAnyText(long seed) {
+        Random random = new Random(seed);
+        BatchPath<?> records = BatchPath.fresh();
+        BatchPath<?> packed = BatchPath.fresh();
+        for (int batch = 0; batch < 200; batch++) {
+            List<String> items = List.of(
+                    described("d-" + batch, letters(random)),
+                    DrawnBatches.usual(letters(random)),
+                    DrawnBatches.usual("a-" + batch).replace("alice", letters(random)),
+                    withMetadata("m-" + batch, letters(random), letters(random)));
+            String mark = batch % 10 == 0 ? "\ufeff" : "";
+            byte[] body = (mark + "{\"transfers\":" + items + "}").getBytes(StandardCharsets.UTF_8);
+            if (random.nextInt(4) == 0) {
+                body[random.nextInt(body.length)] = (byte) random.nextInt();
+            }
+
+            assertEquals(records.byRecords(body), packed.packed(body), new String(body, StandardCharsets.UTF_8));
+            assertEquals(records.digest(), packed.digest());
+        }
+    }
+
+    /** Two letters, or one as often as a limit allows, or once more. */
+    private static String letters(Random random) {
+        String one = LETTERS.get(random.nextInt(LETTERS.size()));
+        return random.nextInt(4) == 0
+                ? one.repeat(List.of(0, 64, 85, 100, 128, 200).get(random.nextInt(6)) + random.nextInt(2))
+                : one + LETTERS.get(random.nextInt(LETTERS.size()));
+    }
+
+    private static String withMetadata(String id, String name, String value) {
+        return "{\"metadata\":{\"" + name + "\":\"" + value + "\"},"
+                + DrawnBatches.usual(id).substring(1);
     }
 
     @Seeds(10)

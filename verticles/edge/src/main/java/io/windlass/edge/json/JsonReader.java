@@ -113,7 +113,7 @@ public final class JsonReader {
         return Read.bad(MALFORMED, "", detail);
     }
 
-    private static int markBytes(byte[] bytes) {
+    static int markBytes(byte[] bytes) {
         int length = BYTE_ORDER_MARK.length;
         boolean isMarked = bytes.length >= length && Arrays.equals(bytes, 0, length, BYTE_ORDER_MARK, 0, length);
         return isMarked ? length : 0;

@@ -1,19 +1,28 @@
 package io.windlass.edge.json;
 
 import io.windlass.base.wire.LittleEndian;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.packed.ItemTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Scans the plainest JSON in place: white space, punctuation, and strings of printable ASCII without escapes. It judges
- * nothing; what it does not recognize is for {@link JsonReader}.
+ * Scans the usual JSON in place: white space, punctuation and short strings. It judges nothing; what it does not
+ * recognize is for {@link JsonReader}.
  */
 public final class JsonScanner {
     private static final int MEMBERS_MAX = 16;
+
+    /** Within the parser's limit, even with a batch around it. */
+    private static final int DEPTH_MAX = 8;
+
+    private static final String ESCAPES = "\"\\/bfnrt";
+    private static final String ESCAPED = "\"\\/\b\f\n\r\t";
+    private static final int HEX_DIGITS = 4;
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
@@ -22,6 +31,7 @@ public final class JsonScanner {
 
     public JsonScanner(byte[] bytes) {
         this.bytes = bytes;
+        this.at = JsonReader.markBytes(bytes);
     }
 
     /** A member's name as {@link #name} takes it. */
@@ -52,18 +62,28 @@ public final class JsonScanner {
     /** Moves over a {@link #quoted} name if it comes next. */
     public boolean name(byte[] quoted) {
         boolean isNext = sees('"')
+                && at + 1 < bytes.length
+                && bytes[at + 1] == quoted[1]
                 && Arrays.equals(bytes, at, Math.min(bytes.length, at + quoted.length), quoted, 0, quoted.length);
         at += isNext ? quoted.length : 0;
         return isNext;
     }
 
-    /** Copies a plain string into {@code field} of the current item. After false, the position means nothing. */
+    /** Copies a string into {@code field} of the current item. After false, the position means nothing. */
     public boolean text(ItemTexts texts, int field) {
-        int start = string();
-        return start >= 0 && texts.set(field, bytes, start, at - 1 - start);
+        if (!takes('"')) {
+            return false;
+        }
+        int start = at;
+        if (nextStop() == '"') {
+            return texts.setPlain(field, bytes, start, at - 1 - start);
+        }
+        at = start - 1;
+        Optional<String> text = shortString();
+        return text.isPresent() && texts.set(field, text.get());
     }
 
-    /** The same for a small object of plain strings, with different names. */
+    /** The same for a small object of strings, with different names. */
     public boolean object(ItemTexts texts, int field) {
         Map<String, String> members = new TreeMap<>();
         for (char opener = '{'; members.size() < MEMBERS_MAX && takes(opener); opener = ',') {
@@ -80,31 +100,93 @@ public final class JsonScanner {
         return false;
     }
 
+    /** Moves from the end of a list's element to the next one, or to the closing bracket. */
+    public boolean endsElement() {
+        return takes(',') ? !sees(']') : sees(']');
+    }
+
+    /** Goes back to {@code start}, moves over the object there by its brackets alone, and returns its bytes. */
+    public Optional<byte[]> objectFrom(int start) {
+        at = start;
+        int depth = takes('{') ? 1 : -1;
+        while (depth > 0 && depth <= DEPTH_MAX && at < bytes.length) {
+            switch (bytes[at++]) {
+                case '{', '[' -> depth++;
+                case '}', ']' -> depth--;
+                case '"' -> endsString();
+                default -> {}
+            }
+        }
+        return depth == 0 ? Optional.of(Arrays.copyOfRange(bytes, start, at)) : Optional.empty();
+    }
+
     /** Whether only white space is left. */
     public boolean isAtEnd() {
         return !sees('{') && at == bytes.length;
     }
 
     private Optional<String> shortString() {
-        int start = string();
-        return start < 0 || at - start > ItemTexts.CHARS_MAX
-                ? Optional.empty()
-                : Optional.of(new String(bytes, start, at - 1 - start, StandardCharsets.ISO_8859_1));
+        boolean isString = takes('"');
+        int start = at;
+        return isString && endsString()
+                ? FieldTypes.utf8(Arrays.copyOfRange(bytes, start, at - 1))
+                        .flatMap(text -> text.contains("\\") ? unescaped(text) : Optional.of(text))
+                        .filter(text -> text.length() <= ItemTexts.CHARS_MAX)
+                : Optional.empty();
     }
 
-    /** Moves over a plain string, and returns the offset of its content; -1 if none comes next. */
-    private int string() {
-        if (!takes('"')) {
-            return -1;
+    /** Empty for a wrong escape or an unpaired surrogate. */
+    private static Optional<String> unescaped(String written) {
+        StringBuilder text = new StringBuilder(written.length());
+        int from = 0;
+        for (int slash = written.indexOf('\\'); slash >= 0; slash = written.indexOf('\\', from)) {
+            text.append(written, from, slash);
+            char kind = written.charAt(slash + 1);
+            from = slash + 2;
+            if (kind == 'u' && isHex(written, from)) {
+                text.append((char) HexFormat.fromHexDigits(written, from, from + HEX_DIGITS));
+                from += HEX_DIGITS;
+            } else if (ESCAPES.indexOf(kind) >= 0) {
+                text.append(ESCAPED.charAt(ESCAPES.indexOf(kind)));
+            } else {
+                return Optional.empty();
+            }
         }
-        int start = at;
+        return Optional.of(text.append(written, from, written.length()).toString())
+                .filter(FieldTypes::isUnicode);
+    }
+
+    private static boolean isHex(String text, int from) {
+        for (int i = from; i < from + HEX_DIGITS; i++) {
+            if (i == text.length() || !HexFormat.isHexDigit(text.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Moves over the rest of a string; false if a control character or the end comes first. */
+    private boolean endsString() {
+        for (int stop = nextStop(); stop >= ' '; stop = nextStop()) {
+            if (stop == '"') {
+                return true;
+            }
+            if (stop == '\\' && at < bytes.length) {
+                at++;
+            }
+        }
+        return false;
+    }
+
+    /** Moves over plain characters and the byte behind them, which it returns; 0 at the end. */
+    private int nextStop() {
         long stops = stops(word());
         while (stops == 0) {
             at += Long.BYTES;
             stops = stops(word());
         }
         at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
-        return at < bytes.length && bytes[at++] == '"' ? start : -1;
+        return at < bytes.length ? Byte.toUnsignedInt(bytes[at++]) : 0;
     }
 
     /** The next eight bytes, with zeros behind the end. */
@@ -118,7 +200,7 @@ public final class JsonScanner {
     private static long stops(long word) {
         long quotes = (word ^ ('"' * ONES)) - ONES;
         long backslashes = (word ^ ('\\' * ONES)) - ONES;
-        return (quotes | backslashes | (word - ' ' * ONES) | word) & HIGH_BITS;
+        return (quotes | backslashes | (word - ' ' * ONES) | (word + ONES) | word) & HIGH_BITS;
     }
 
     private static boolean isSpace(byte next) {

@@ -2,10 +2,8 @@ package io.windlass.edge.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.SerializedString;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
-import io.windlass.kernel.packed.ItemTexts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -13,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A pull parser for the raw values of one JSON text.
@@ -25,12 +22,6 @@ import java.util.stream.Stream;
 public final class JsonValues {
     /** The largest accepted scale: 1e999999999 is short, but expanding it would exhaust memory. */
     private static final int SCALE_MAX = 64;
-
-    /** Returned instead of an index for an unknown name. */
-    public static final int STRANGE = -1;
-
-    /** Returned instead of an index at the end of the object. */
-    public static final int END = -2;
 
     private final JsonParser parser;
     private final boolean isEscaped;
@@ -53,11 +44,6 @@ public final class JsonValues {
         return first;
     }
 
-    /** Whether an error has been recorded since the last {@link #takeTrouble}. */
-    public boolean hasTrouble() {
-        return trouble.isPresent();
-    }
-
     /** Records an error; only the first is kept. */
     public void trouble(String detail) {
         if (trouble.isEmpty()) {
@@ -73,57 +59,6 @@ public final class JsonValues {
         }
         parser.nextToken();
         return Optional.of(check(name));
-    }
-
-    /** Expected member names, which can be matched without allocating strings. */
-    public static final class Names {
-        private final SerializedString[] names;
-
-        /** Takes {@code names} in the order in which most clients send them. */
-        public Names(String... names) {
-            this.names = Stream.of(names).map(SerializedString::new).toArray(SerializedString[]::new);
-        }
-
-        private int find(String name) {
-            for (int i = 0; i < names.length; i++) {
-                if (names[i].getValue().equals(name)) {
-                    return i;
-                }
-            }
-            return STRANGE;
-        }
-    }
-
-    /**
-     * Like {@link #nextName()}: the name's index, {@link #STRANGE} or {@link #END}.
-     *
-     * @param guess the index to try first
-     */
-    public int nextName(Names names, int guess) throws IOException {
-        if (parser.nextFieldName(names.names[guess])) {
-            parser.nextToken();
-            return guess;
-        }
-        if (parser.currentToken() != JsonToken.FIELD_NAME) {
-            return END;
-        }
-        int found = names.find(parser.currentName());
-        parser.nextToken();
-        return found;
-    }
-
-    /** The name of the member whose value is read next. */
-    public String name() throws IOException {
-        return check(parser.currentName());
-    }
-
-    /**
-     * Copies the current value into {@code field} of the current item if it is a short ASCII
-     * string. Otherwise returns false, and {@link #value} can still read it.
-     */
-    public boolean text(ItemTexts texts, int field) throws IOException {
-        return parser.currentToken() == JsonToken.VALUE_STRING
-                && texts.set(field, parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
     }
 
     /** Advances to the next array element; returns false at the end of the array. */

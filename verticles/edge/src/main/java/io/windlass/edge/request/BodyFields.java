@@ -21,7 +21,6 @@ final class BodyFields {
     private final int[] places;
     private final String[] names;
     private final byte[][] quoted;
-    private final JsonValues.Names serialized;
 
     /** The indexes of the path parameters that the body may repeat, by name. */
     private final Map<String, Integer> repeatable = new HashMap<>();
@@ -32,7 +31,6 @@ final class BodyFields {
                 .toArray();
         names = IntStream.of(places).mapToObj(i -> fields.get(i).name()).toArray(String[]::new);
         quoted = Arrays.stream(names).map(JsonScanner::quoted).toArray(byte[][]::new);
-        serialized = new JsonValues.Names(names);
     }
 
     /** The fields of the body among all fields of an endpoint. */
@@ -65,30 +63,24 @@ final class BodyFields {
      * @return the first member that has no field
      */
     Optional<String> read(JsonValues in, Object[] raws) throws IOException {
-        return read(in, in.nextName(), raws);
-    }
-
-    /**
-     * Reads the members of the current object as strings. Returns false at the first member that
-     * needs the general reader, with its name consumed but not its value.
-     *
-     * @param texts gets the values, each at the index of its field
-     */
-    boolean read(JsonValues in, ItemTexts texts) throws IOException {
+        Optional<String> unknown = Optional.empty();
         int guess = 0;
-        while (true) {
-            int found = in.nextName(serialized, guess);
-            if (found == JsonValues.END) {
-                return true;
+        for (Optional<String> name = in.nextName(); name.isPresent(); name = in.nextName()) {
+            int found = find(name.get(), guess);
+            Object value = in.value();
+            if (found < 0) {
+                unknown = unknown.isPresent() || repeats(name.get(), value, raws) ? unknown : name;
+            } else if (raws[places[found]] == null) {
+                raws[places[found]] = value;
+                guess = found + 1;
+            } else {
+                in.trouble("the member " + name.get() + " is duplicated");
             }
-            if (found == JsonValues.STRANGE || texts.isSet(places[found]) || !in.text(texts, places[found])) {
-                return false;
-            }
-            guess = next(found);
         }
+        return unknown;
     }
 
-    /** Scans an object into {@code texts}; false unless it has only plain values, each for another field. */
+    /** Scans an object into {@code texts}; false unless it has only short strings, each for another field. */
     boolean scan(JsonScanner in, ItemTexts texts) {
         int guess = 0;
         for (char opener = '{'; in.takes(opener); opener = ',') {
@@ -121,12 +113,6 @@ final class BodyFields {
         return field + 1 < places.length ? field + 1 : 0;
     }
 
-    /** Continues where {@link #read(JsonValues, ItemTexts)} has stopped. */
-    Optional<String> readOn(JsonValues in, ItemTexts texts, Object[] raws) throws IOException {
-        take(texts, raws);
-        return read(in, Optional.of(in.name()), raws);
-    }
-
     /** Copies the current item's strings into {@code raws}. */
     void take(ItemTexts texts, Object[] raws) {
         for (int place : places) {
@@ -134,24 +120,6 @@ final class BodyFields {
                 raws[place] = texts.view(place).toString();
             }
         }
-    }
-
-    private Optional<String> read(JsonValues in, Optional<String> first, Object[] raws) throws IOException {
-        Optional<String> unknown = Optional.empty();
-        int guess = 0;
-        for (Optional<String> name = first; name.isPresent(); name = in.nextName()) {
-            int found = find(name.get(), guess);
-            Object value = in.value();
-            if (found < 0) {
-                unknown = unknown.isPresent() || repeats(name.get(), value, raws) ? unknown : name;
-            } else if (raws[places[found]] == null) {
-                raws[places[found]] = value;
-                guess = found + 1;
-            } else {
-                in.trouble("the member " + name.get() + " is duplicated");
-            }
-        }
-        return unknown;
     }
 
     /** Copies parsed {@code members} into {@code raws}; returns the first unknown name. */

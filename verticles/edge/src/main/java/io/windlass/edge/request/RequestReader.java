@@ -162,7 +162,8 @@ public final class RequestReader {
     /** Parses the current JSON object, up to its end, as a batch item. */
     public BatchItem item(BatchContext context, JsonValues in) throws IOException {
         Object[] raws = raws(context.path());
-        return item(context, in, body.read(in, raws), raws);
+        Optional<String> unknown = body.read(in, raws);
+        return keyed(context, in.takeTrouble(), unknown, raws);
     }
 
     /** The fields of its body. */
@@ -171,10 +172,11 @@ public final class RequestReader {
     }
 
     /** Builds the item from an object that is in {@code texts} completely. */
-    BatchItem item(BatchContext context, JsonValues in, ItemTexts texts) {
+    BatchItem item(BatchContext context, ItemTexts texts) {
         Object[] raws = raws(context.path());
         body.take(texts, raws);
-        return item(context, in, Optional.empty(), raws);
+        texts.object().ifPresent(object -> raws[object.field()] = object.members());
+        return keyed(context, Optional.empty(), Optional.empty(), raws);
     }
 
     /** The strings of the current item, unconverted: enough to check the rights to the names among them. */
@@ -184,18 +186,11 @@ public final class RequestReader {
         return new ParsedRequest(context.caller().principal(), fields, raws, published, Optional.empty());
     }
 
-    /** Finishes parsing an object that is in {@code texts} only partly. */
-    BatchItem itemOn(BatchContext context, JsonValues in, ItemTexts texts) throws IOException {
-        Object[] raws = raws(context.path());
-        return item(context, in, body.readOn(in, texts, raws), raws);
-    }
-
-    private BatchItem item(BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
+    private BatchItem keyed(BatchContext context, Optional<String> trouble, Optional<String> unknown, Object[] raws) {
         if (hasId() && raws[idIndex] == null && context.key().isPresent()) {
-            Optional<String> trouble = in.takeTrouble();
             return context.key().get().supply(raws, idIndex, names, () -> item(context, trouble, unknown, raws));
         }
-        return item(context, in.takeTrouble(), unknown, raws);
+        return item(context, trouble, unknown, raws);
     }
 
     private BatchItem item(BatchContext context, Optional<String> trouble, Optional<String> unknown, Object[] raws) {

@@ -26,9 +26,9 @@ class ScannerTest {
 
     @Test
     void anObjectWithAnyByteChangedIsScannedAsItIsParsed() {
-        byte[] plain =
-                "{\"ab\" : \"0123456789 abcdefgh\",\n\t\"c\":\"\",\"d\":{\"k\":\"v\" ,\"l\":\"\"},\"a\":\"!#[]~\"}"
-                        .getBytes(StandardCharsets.UTF_8);
+        byte[] plain = ("{\"ab\" : \"0123456789 abcdefgh\",\n\t\"c\":\"\",\"d\":{\"k\":\"v\" ,\"l\":\"\"},"
+                        + "\"a\":\"!#[]~é€😀\\u00e9\\n\\ud83d\\ude00\"}")
+                .getBytes(StandardCharsets.UTF_8);
         assertTrue(compare(plain));
 
         for (int at = 0; at < plain.length; at++) {

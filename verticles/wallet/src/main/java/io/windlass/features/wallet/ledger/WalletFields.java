@@ -7,7 +7,6 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.field.TokenType;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
@@ -22,9 +21,6 @@ import java.util.stream.Stream;
 public final class WalletFields {
     public static final String INVALID_ID = "invalid-id";
     public static final String METADATA_TOO_LARGE = "metadata-too-large";
-
-    /** The ids that the fast path accepts; others take the normal reader. */
-    public static final TokenType USUAL_ID = FieldTypes.token(" !#-\\[\\]-~", " !#-\\[\\]-~", 1, 200, INVALID_ID);
 
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
     private static final FieldType<String> KNOWN_CODE_TYPE =
