@@ -6,6 +6,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import net.openhft.chronicle.core.Jvm;
+import net.openhft.chronicle.core.OS;
+import net.openhft.posix.PosixAPI;
 
 /** Helpers for opening and writing file channels. */
 final class FileChannels {
@@ -26,6 +28,19 @@ final class FileChannels {
         long at = offset;
         while (source.hasRemaining()) {
             at += channel.write(source, at);
+        }
+    }
+
+    /** Extends a file by blocks that read as zeros, without writing them; false if the system cannot. */
+    static boolean allocate(FileChannel channel, long from, long to) throws IOException {
+        if (!OS.isLinux()) {
+            return false;
+        }
+        try {
+            int descriptor = Jvm.getValue(channel, "fd/fd");
+            return PosixAPI.posix().fallocate(descriptor, 0, from, to - from) == 0 && channel.size() >= to;
+        } catch (RuntimeException | LinkageError unsupported) {
+            return false;
         }
     }
 }

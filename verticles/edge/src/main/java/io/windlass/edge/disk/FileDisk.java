@@ -285,17 +285,21 @@ public final class FileDisk implements Disk, Closeable {
         if (Files.exists(file) || FileNames.findFilling(file).isPresent()) {
             throw new FileAlreadyExistsException(file.toString());
         }
-        Optional<Path> spare = spares.take(bytes);
+        Optional<SpareFiles.SpareFile> spare = spares.take(bytes);
         SegmentFile made = spare.isPresent() ? renamed(spare.get(), file) : filled(file, bytes);
         made.holdsZeros();
         return made;
     }
 
-    private SegmentFile renamed(Path spare, Path file) throws IOException {
-        Files.move(spare, file, StandardCopyOption.ATOMIC_MOVE);
+    private SegmentFile renamed(SpareFiles.SpareFile spare, Path file) throws IOException {
+        Files.move(spare.path(), file, StandardCopyOption.ATOMIC_MOVE);
         Directories.sync(file.getParent());
-        Directories.sync(spare.getParent());
-        return opened(file);
+        Directories.sync(spare.path().getParent());
+        SegmentFile made = opened(file);
+        if (spare.hasUnwrittenBlocks()) {
+            made.noteUnwrittenBlocks();
+        }
+        return made;
     }
 
     private SegmentFile filled(Path file, long bytes) throws IOException {

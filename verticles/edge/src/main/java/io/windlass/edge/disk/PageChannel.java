@@ -22,30 +22,38 @@ final class PageChannel implements Closeable {
     /** From this size on, copying into the page cache costs more than a separate direct write. */
     private static final int LARGE_BYTES = 256 << 10;
 
+    /** After this many small writes in a row, more are expected. */
+    private static final int SMALL_WRITES = 16;
+
+    private final WriteSizes sizes;
     private final FileChannel cached;
     private final Optional<WholePages> direct;
     private final ByteBuffer page = ByteBuffer.allocateDirect(WholePages.BYTES);
     private long zerosFrom = Long.MAX_VALUE;
     private long sizeSeen;
+    private volatile boolean hasUnwrittenBlocks;
+    private long smallWrites;
+    private long zeroedTo;
 
-    private PageChannel(FileChannel cached, Optional<WholePages> direct) {
+    private PageChannel(FileChannel cached, Optional<WholePages> direct, WriteSizes sizes) {
+        this.sizes = sizes;
         this.cached = cached;
         this.direct = direct;
     }
 
     /** A channel that writes everything through the page cache. */
     static PageChannel cached(FileChannel channel) {
-        return new PageChannel(channel, Optional.empty());
+        return new PageChannel(channel, Optional.empty(), new WriteSizes());
     }
 
     /** Opens a file, with an additional direct I/O channel if {@code direct}. */
-    static PageChannel open(Path file, boolean direct, OpenOption... options) throws IOException {
+    static PageChannel open(Path file, boolean direct, WriteSizes sizes, OpenOption... options) throws IOException {
         FileChannel cached = FileChannels.open(file, options);
         if (!direct) {
-            return cached(cached);
+            return new PageChannel(cached, Optional.empty(), sizes);
         }
         try {
-            return new PageChannel(cached, Optional.of(new WholePages(openDirect(file))));
+            return new PageChannel(cached, Optional.of(new WholePages(openDirect(file))), sizes);
         } catch (IOException e) {
             cached.close();
             throw e;
@@ -63,6 +71,34 @@ final class PageChannel implements Closeable {
      */
     void holdsZeros() {
         zerosFrom = 0;
+    }
+
+    /** Whether some zeros were only allocated. The first sync of such a block also writes metadata. */
+    boolean hasUnwrittenBlocks() {
+        return hasUnwrittenBlocks;
+    }
+
+    void noteUnwrittenBlocks() {
+        hasUnwrittenBlocks = true;
+    }
+
+    /** Appends at most one step of zeros, which are only allocated while writes are large. */
+    void extend(long from, long to) throws IOException {
+        if (sizes.areLarge() && FileChannels.allocate(cached, from, to)) {
+            noteUnwrittenBlocks();
+        } else {
+            writeAligned(ZeroFill.zeros((int) (to - from)), from);
+        }
+    }
+
+    /** Notes the size of the next write. Ahead of small ones, writes allocated zeros below {@code filled} after all. */
+    void expect(int bytes, long filled) throws IOException {
+        sizes.add(bytes);
+        smallWrites = bytes < WriteSizes.LARGE_BYTES ? smallWrites + 1 : 0;
+        if (hasUnwrittenBlocks && smallWrites > SMALL_WRITES && zerosFrom >= zeroedTo && zerosFrom < filled) {
+            zeroedTo = Math.min(filled, zerosFrom + ZeroFill.STEP_BYTES);
+            writeAligned(ZeroFill.zeros((int) (zeroedTo - zerosFrom)), zerosFrom);
+        }
     }
 
     /** Writes all that remains of the source. */

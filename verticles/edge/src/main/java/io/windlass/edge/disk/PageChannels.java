@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param direct whether its file system supports direct I/O
  */
-record PageChannels(boolean direct) {
+record PageChannels(boolean direct, WriteSizes sizes) {
     private static final Logger LOG = LoggerFactory.getLogger(PageChannels.class);
 
     /** Probes {@code directory} for direct I/O support with a temporary file. */
@@ -21,7 +21,7 @@ record PageChannels(boolean direct) {
         Path file = FileNames.probe(directory);
         Files.write(file, new byte[0]);
         try {
-            return new PageChannels(takesPages(file));
+            return new PageChannels(takesPages(file), new WriteSizes());
         } finally {
             Files.delete(file);
         }
@@ -32,11 +32,11 @@ record PageChannels(boolean direct) {
      * logs but single values, often overwritten and rarely synced, which suit the page cache.
      */
     PageChannels of(long bytes) {
-        return new PageChannels(direct && bytes >= ZeroFill.STEP_BYTES);
+        return new PageChannels(direct && bytes >= ZeroFill.STEP_BYTES, sizes);
     }
 
     PageChannel open(Path file, OpenOption... options) throws IOException {
-        return PageChannel.open(file, direct, options);
+        return PageChannel.open(file, direct, sizes, options);
     }
 
     private static boolean takesPages(Path file) {

@@ -44,6 +44,10 @@ final class SegmentFile implements DiskFile {
         channel.holdsZeros();
     }
 
+    void noteUnwrittenBlocks() {
+        channel.noteUnwrittenBlocks();
+    }
+
     @Override
     public long bytes() {
         return bytes;
@@ -98,7 +102,10 @@ final class SegmentFile implements DiskFile {
         long end = offset + source.remaining();
         Invariant.hold(offset >= 0 && end <= bytes, "a write outside of its file");
         fill.use(end);
-        latch.run(() -> fill.upTo(end));
+        latch.run(() -> {
+            fill.upTo(end);
+            channel.expect(source.remaining(), fill.filled());
+        });
     }
 
     @Override

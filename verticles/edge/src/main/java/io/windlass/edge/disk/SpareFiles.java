@@ -23,7 +23,7 @@ final class SpareFiles implements Closeable {
     private final Path directory;
     private final ZeroFiller filler;
     private final PageChannels channels;
-    private final Map<Long, List<Path>> ready = new HashMap<>();
+    private final Map<Long, List<SpareFile>> ready = new HashMap<>();
     private final Map<Path, Coming> coming = new HashMap<>();
     private long nextNumber = 1;
 
@@ -43,8 +43,8 @@ final class SpareFiles implements Closeable {
     }
 
     /** Takes a full spare of this size out of the pool, to be renamed by the caller. */
-    synchronized Optional<Path> take(long bytes) {
-        List<Path> spares = readyOf(bytes);
+    synchronized Optional<SpareFile> take(long bytes) {
+        List<SpareFile> spares = readyOf(bytes);
         return spares.isEmpty() ? Optional.empty() : Optional.of(spares.remove(0));
     }
 
@@ -69,9 +69,9 @@ final class SpareFiles implements Closeable {
 
     /** Deletes a full spare to free its space; false if there is none. */
     synchronized boolean deleteOne() throws IOException {
-        for (List<Path> spares : ready.values()) {
+        for (List<SpareFile> spares : ready.values()) {
             if (!spares.isEmpty()) {
-                Files.deleteIfExists(spares.remove(0));
+                Files.deleteIfExists(spares.remove(0).path());
                 return true;
             }
         }
@@ -120,7 +120,7 @@ final class SpareFiles implements Closeable {
     private synchronized void finished(Path spare) throws IOException {
         Coming done = coming.remove(spare);
         done.channel().close();
-        readyOf(done.bytes()).add(spare);
+        readyOf(done.bytes()).add(new SpareFile(spare, done.channel().hasUnwrittenBlocks()));
     }
 
     /** Deletes a partially filled spare to free its space. */
@@ -129,7 +129,7 @@ final class SpareFiles implements Closeable {
         Files.delete(spare);
     }
 
-    private List<Path> readyOf(long bytes) {
+    private List<SpareFile> readyOf(long bytes) {
         return ready.computeIfAbsent(bytes, size -> new ArrayList<>());
     }
 
@@ -142,6 +142,9 @@ final class SpareFiles implements Closeable {
         String name = spare.getFileName().toString();
         return Long.parseLong(name.substring(0, name.indexOf('~')));
     }
+
+    /** A full spare. */
+    record SpareFile(Path path, boolean hasUnwrittenBlocks) {}
 
     /** A spare that is being filled. */
     private record Coming(PageChannel channel, long bytes) {}

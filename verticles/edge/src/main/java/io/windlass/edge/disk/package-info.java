@@ -34,6 +34,11 @@
  * that starting many partitions takes little longer than starting one. The rest is filled slowly
  * until their writers need it.
  *
+ * <p>Written zeros spare each sync an update of metadata, but double the bytes. So while most bytes
+ * arrive in large writes, a step only allocates its blocks, with Linux's {@code fallocate}. If small
+ * writes then reach such a file, their writer writes the zeros a step ahead. A restart forgets which
+ * files these are, which only slows their syncs.
+ *
  * <p>A step counts as filled when it is synced, and only a filled step takes data; so rounding down
  * never overwrites data, and a length that ends on a step is trusted after a sync. Up to two spares
  * of each size wait for the next {@code create}, for all directories together; the directory {@code

@@ -79,7 +79,7 @@ class PageChannelTest {
     }
 
     private PageChannel open(Path path, boolean past) throws IOException {
-        return new PageChannels(past && PageChannels.in(directory).direct())
+        return new PageChannels(past && PageChannels.in(directory).direct(), new WriteSizes())
                 .open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 }

@@ -29,7 +29,7 @@ public interface Disk extends ReadableDisk {
     DiskDraft draft(String path, long bytes) throws IOException;
 
     /**
-     * Makes and opens a file of {@code bytes} (at least 1) zeros that are written, not sparse, so
+     * Makes and opens a file of {@code bytes} (at least 1) zeros that are allocated, not sparse, so
      * that later writes neither grow it nor run out of space. Returns when its first part (up to 16
      * MiB) and its name are durable; the rest is filled in the background ahead of the writes.
      * Missing directories are made; an existing file is an error.
