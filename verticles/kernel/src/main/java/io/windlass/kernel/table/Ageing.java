@@ -52,9 +52,10 @@ public final class Ageing {
      * slowly. The rows of such a file leave memory as soon as it is durable.
      *
      * @param nowNanos the time of the newest event
+     * @param slowRows the minimum number of rows in such a file, unless the table is cold
      */
-    public void markEarly(long nowNanos) {
-        tables.values().forEach(table -> table.markEarly(nowNanos));
+    public void markEarly(long nowNanos, int slowRows) {
+        tables.values().forEach(table -> table.markEarly(nowNanos, slowRows));
     }
 
     /** The rows for the next file to write. */

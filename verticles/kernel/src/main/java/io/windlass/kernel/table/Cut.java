@@ -43,6 +43,18 @@ public final class Cut {
         return holdings;
     }
 
+    /**
+     * Names the next file of a table in place of its rows, before the cut is read. Returns false if the file has rows
+     * from after the cut; no later file may be passed then.
+     */
+    public boolean referTo(SealedFileInfo file) {
+        boolean isWithin = tables.get(file.shape().table()).skip(file.count());
+        if (isWithin) {
+            holdings.add(file);
+        }
+        return isWithin;
+    }
+
     /** The bytes under a reference of the byte store. */
     public byte[] bytes(long reference) {
         return bytes.get(reference);

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 final class FrozenTable {
     private final String name;
     private final int words;
-    private final int skipped;
-    private final int count;
+    private int skipped;
+    private int count;
     private final FrozenChunks<long[]> chunks;
     private Optional<DerivedState> derived = Optional.empty();
 
@@ -30,6 +30,16 @@ final class FrozenTable {
         this.count = count;
         FrozenChunks.Layout<long[]> layout = new FrozenChunks.Layout<>(long[]::new, Long.BYTES, Chunks.ROWS * words);
         this.chunks = new FrozenChunks<>(layout, chunks, ((long) skipped + count) * words);
+    }
+
+    /** Leaves out the oldest {@code rows}; false if there are fewer. */
+    boolean skip(int rows) {
+        if (rows > count) {
+            return false;
+        }
+        skipped += rows;
+        count -= rows;
+        return true;
     }
 
     /** Releases the table after the last read. */

@@ -109,7 +109,10 @@ final class AgeingRun {
     /** Restarts from a snapshot of the committed rows. */
     void restart() throws IOException {
         commitAll();
-        Cut cut = tables.cut();
+        restart(tables.cut());
+    }
+
+    void restart(Cut cut) throws IOException {
         byte[] saved = SavedTables.save(cut);
         long digest = tables.digest();
         disk.kill();

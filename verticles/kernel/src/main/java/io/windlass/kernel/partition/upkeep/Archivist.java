@@ -9,6 +9,7 @@ import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.partition.node.PartitionObserver;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.table.Ageing;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Naming;
 import io.windlass.kernel.table.PossiblyArchivedKey;
 import io.windlass.kernel.table.RowNotFetchedException;
@@ -31,6 +32,9 @@ public final class Archivist {
     /** The rows that leave at a time while memory is tight: one command can add a thousand. */
     private static final int TIGHT_ROWS = 4_096;
 
+    /** So many early files of ids hold as much as a full one. Smaller ones would keep the index merging. */
+    private static final int EARLY_FILES = 12;
+
     private final PartitionPorts world;
     private final Limits.Ids limits;
     private final SpaceGuard room;
@@ -43,9 +47,13 @@ public final class Archivist {
     private boolean isSealing;
     private boolean isResting;
     private boolean isClosed;
+    private Optional<WaitingCut> waiting = Optional.empty();
 
     /** Used on the reader's loop only. */
     private boolean isMerging;
+
+    /** A cut that is read once the archive has so many {@code files}. */
+    private record WaitingCut(Cut cut, int files, Runnable reader) {}
 
     /** Receives the results of archive lookups. */
     public interface Receiver {
@@ -98,7 +106,7 @@ public final class Archivist {
 
     /** Like {@link #makeFiles()}, after a frame with the time {@code nowNanos}. */
     void makeFiles(long nowNanos) {
-        ageing.markEarly(nowNanos);
+        ageing.markEarly(nowNanos, room.fileRows() / EARLY_FILES);
         makeFiles();
     }
 
@@ -106,6 +114,26 @@ public final class Archivist {
     void makeFiles() {
         ageing.mark(room.fileRows());
         makeIfDue();
+    }
+
+    /**
+     * Writes the files that are due or half full, lets a cut of this moment name them in place of their rows, and then
+     * runs its reader. If a file fails, the cut keeps the rows.
+     */
+    void sealBefore(Cut cut, Runnable reader) {
+        ageing.mark(room.fileRows() / 2);
+        makeIfDue();
+        waiting = Optional.of(new WaitingCut(cut, files() + filesDue, reader));
+        if (!isSealing) {
+            endWait();
+        }
+    }
+
+    /** Runs the reader of {@link #sealBefore} now, if it still waits. */
+    void endWait() {
+        Optional<WaitingCut> ended = waiting;
+        waiting = Optional.empty();
+        ended.ifPresent(one -> one.reader.run());
     }
 
     private void makeIfDue() {
@@ -193,6 +221,7 @@ public final class Archivist {
     /** Closes the archive. */
     void close() {
         isClosed = true;
+        endWait();
         world.readerLoop().execute(() -> {
             try {
                 archive.close();
@@ -250,6 +279,9 @@ public final class Archivist {
     private void written(SealedFileInfo holding, Filters filters, long nanos) {
         isSealing = false;
         ageing.sealed(holding, filters);
+        if (waiting.isPresent() && (!waiting.get().cut.referTo(holding) || files() == waiting.get().files)) {
+            endWait();
+        }
         whenMoved.run();
         observer.sealed(holding.count(), holding.lastSequence(), nanos);
         makeIfDue();
@@ -261,6 +293,7 @@ public final class Archivist {
         world.partitionLoop().execute(() -> {
             isSealing = false;
             isResting = true;
+            endWait();
             if (isClosed) {
                 return;
             }

@@ -9,9 +9,11 @@ import io.windlass.kernel.raft.transfer.IncomingState;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.SnapshotWriter;
 import io.windlass.kernel.snapshot.Snapshots;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -110,14 +112,14 @@ final class SnapshotSchedule {
         frames++;
     }
 
-    /** Makes a snapshot if it is time and none is being made. */
-    void makeIfDue(Source source) {
+    /** Makes a snapshot if it is time and none is being made, without the rows that files are about to hold. */
+    void makeIfDue(Source source, Archivist archivist) {
         long framesMax = Math.max(FRAMES_MIN, limits.snapshotEvents() / EVENTS_PER_FRAME);
         boolean isTime = bytes >= limits.snapshotBytes() || events >= limits.snapshotEvents() || frames >= framesMax;
         if (!isTime || bytes < growth(newestBytes)) {
             return;
         }
-        make(source);
+        make(source, DiskPressure.NONE, archivist::sealBefore);
     }
 
     /** Whether a segment, which has the newest event, should get its first snapshot now. */
@@ -153,15 +155,15 @@ final class SnapshotSchedule {
 
     /** Makes a snapshot now, unless one is being made. */
     void make(Source source) {
-        make(source, DiskPressure.NONE);
+        make(source, DiskPressure.NONE, (cut, write) -> write.run());
     }
 
     /** The same for a snapshot that frees disk space or memory, and so may borrow half of the disk's reserve. */
     void makeToFree(Source source) {
-        make(source, DiskPressure.LOW);
+        make(source, DiskPressure.LOW, (cut, write) -> write.run());
     }
 
-    private void make(Source source, DiskPressure tolerated) {
+    private void make(Source source, DiskPressure tolerated, BiConsumer<Cut, Runnable> starter) {
         if (busy) {
             waiting = Math.max(waiting, 1);
             return;
@@ -175,13 +177,13 @@ final class SnapshotSchedule {
         long since = world.clock().monotonicNanos();
         Snapshots.Subject subject = source.subject();
         SnapshotWriter writer = snapshots.writer(subject, tolerated);
-        new SteppedWork(
-                        world,
-                        writer::step,
-                        () -> waiting,
-                        () -> written(writer, subject, since),
-                        problem -> failed(subject, problem))
-                .begin();
+        SteppedWork work = new SteppedWork(
+                world,
+                writer::step,
+                () -> waiting,
+                () -> written(writer, subject, since),
+                problem -> failed(subject, problem));
+        starter.accept(subject.cut(), work::begin);
     }
 
     /** Writes the rest of the snapshot in the making without pauses. */

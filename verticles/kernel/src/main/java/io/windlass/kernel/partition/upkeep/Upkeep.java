@@ -176,6 +176,7 @@ public final class Upkeep {
         long percent = room.measureCuts();
         if (percent >= HURRY_PERCENT) {
             schedule.hurry();
+            archivist.endWait();
             daily.ifPresent(SnapshotSchedule::hurry);
         }
         if (percent >= WAIT_PERCENT && !awaitsCuts) {
@@ -227,7 +228,7 @@ public final class Upkeep {
                 checkpoint(Long.MAX_VALUE);
             }
         }
-        schedule.makeIfDue(present);
+        schedule.makeIfDue(present, archivist);
         finalFiles.writeIfDue();
         if (thinning.isEmpty()) {
             keeping.begin(lookup);

@@ -203,7 +203,7 @@ class RecordArchiveTest {
         }
         tables.ageing().mark(1_000_000);
         assertEquals(0, tables.ageing().filesDue());
-        tables.ageing().markEarly(nowNanos);
+        tables.ageing().markEarly(nowNanos, 1_000_000);
         assertEquals(2, tables.ageing().filesDue());
         assertTrue(committed.rows.count() <= KEPT);
     }
