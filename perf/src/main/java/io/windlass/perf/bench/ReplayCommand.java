@@ -81,7 +81,7 @@ final class ReplayCommand implements Runnable {
         try (Subject node = Subject.startIn(place, NO_SNAPSHOT)) {
             JsonTransfers source = Funded.at(node, accounts).transfers();
             try (Load load = Load.connect(node, CONNECTIONS, 1)) {
-                if (load.all(new BatchScript(i -> source.next(), BATCH, transfers))
+                if (load.all(new BatchScript((out, number) -> source.write(out), BATCH, transfers))
                                 .accepted()
                         != transfers) {
                     throw new BenchException("not all transfers were accepted");

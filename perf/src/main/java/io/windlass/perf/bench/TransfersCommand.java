@@ -1,6 +1,7 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.SocketAddress;
 import io.windlass.perf.bench.load.BatchScript;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.BinaryLoad;
@@ -20,9 +21,9 @@ import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.SyncProbe;
 import io.windlass.perf.bench.load.TargetCredentials;
 import io.windlass.perf.bench.load.TargetOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,16 +92,28 @@ final class TransfersCommand implements Runnable {
     @Option(names = "--partitions", paramLabel = "N", description = "of its own node (1, with --cross 4)")
     private Optional<Integer> partitions = Optional.empty();
 
+    @Option(names = "--count", paramLabel = "N", description = "measure so many transfers, in place of --seconds")
+    private long measured;
+
+    @Option(names = "--refusals", paramLabel = "0..1", description = "the share with insufficient funds")
+    private double refusals;
+
+    @Option(names = "--spread", description = "connect to all nodes of --target in turn")
+    private boolean isSpread;
+
     @Override
     public void run() {
+        if (measured < 0 || refusals < 0 || refusals > 1) {
+            throw new BenchException("--count cannot be negative, and --refusals has to be 0 to 1");
+        }
         if (batch < 1 || batch > BATCH_MAX) {
             throw new BenchException("--batch is " + batch + ", it has to be 1 to " + BATCH_MAX);
         }
         if (isTcc() && isBinary() && batch == 1) {
             throw new BenchException("--strategy tcc needs --batch 2 or more on the binary port");
         }
-        if (isBinary() && (isDescribed || ids.equalsIgnoreCase("text"))) {
-            throw new BenchException("--description and --ids text need --protocol http or json-batch");
+        if (isBinary() && (isDescribed || isSpread || ids.equalsIgnoreCase("text"))) {
+            throw new BenchException("--description, --spread and --ids text need --protocol http or json-batch");
         }
         int count = partitions.orElse(Crossing.of(cross, strategy, PARTITIONS).share() > 0 ? PARTITIONS : 1);
         target.measure(
@@ -116,13 +129,16 @@ final class TransfersCommand implements Runnable {
         Funded funded =
                 Funded.at(subject, accounts, Skew.valueOf(skew.toUpperCase(Locale.ROOT)), Ids.of(ids), crossing);
         double setUpSeconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
+        funded.refuse(refusals);
         Meters before = Meters.of(subject);
         Stretch stretch = isBinary() ? binary(subject, funded) : http(subject, funded.transfers());
         Meters logged = Meters.of(subject).since(before);
-        Histogram syncs = SyncProbe.measure(subject.directory());
         Figures figures = new Figures();
         stretch.addTo(figures, "transfers_per_s");
-        figures.micros("fdatasync_p50_us", syncs, 50).micros("fdatasync_p999_us", syncs, 99.9);
+        if (measured == 0) {
+            Histogram syncs = SyncProbe.measure(subject.directory());
+            figures.micros("fdatasync_p50_us", syncs, 50).micros("fdatasync_p999_us", syncs, 99.9);
+        }
         if (load.isPaced()) {
             Histogram paced = SyncProbe.measurePaced(subject.directory(), load.seconds);
             figures.micros("fdatasync_paced_p999_us", paced, 99.9);
@@ -134,6 +150,7 @@ final class TransfersCommand implements Runnable {
                 .jdk()
                 .number("partitions", money.getInteger("partitions"))
                 .number("cross_share", crossing.share())
+                .text("refusal_share", Double.toString(refusals))
                 .text("strategy", strategy)
                 .number("transfers_per_frame", logged.eventsPerFrame() / crossing.eventsPerTransfer())
                 .text("protocol", protocol)
@@ -146,14 +163,15 @@ final class TransfersCommand implements Runnable {
 
     private Stretch http(Subject subject, JsonTransfers transfers) {
         Script script = script(transfers);
-        try (Load line = Load.connect(subject, load.connections, load.inFlight)) {
-            return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject);
+        List<SocketAddress> nodes = isSpread ? subject.addresses() : List.of(subject.address());
+        try (Load line = Load.connect(subject, nodes, load.connections, load.inFlight)) {
+            return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject, measured);
         }
     }
 
     private Stretch binary(Subject subject, Funded funded) {
         try (BinaryLoad line = new BinaryLoad(funded, batch, load.connections, load.inFlight)) {
-            return Stretch.run(line, load, perRequest(), subject);
+            return Stretch.run(line, load, perRequest(), subject, measured);
         }
     }
 
@@ -162,10 +180,12 @@ final class TransfersCommand implements Runnable {
     }
 
     private Script script(JsonTransfers transfers) {
-        Supplier<String> next = isDescribed ? transfers::nextDescribed : transfers::next;
+        if (isDescribed) {
+            transfers.describe();
+        }
         return isBatch()
-                ? new BatchScript(number -> next.get(), batch, Long.MAX_VALUE)
-                : NumberedScript.transfers(next);
+                ? new BatchScript((out, number) -> transfers.write(out), batch, Long.MAX_VALUE)
+                : NumberedScript.transfers(transfers::next);
     }
 
     private boolean isTcc() {

@@ -5,7 +5,8 @@ import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.RequestRate;
+import io.windlass.perf.bench.load.LoadOptions;
+import io.windlass.perf.bench.load.Stretch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
@@ -15,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "watchers",
         description = {
-            "Sends transfers at a fixed rate, in turns without and with clients that follow the",
+            "Sends transfers at a fixed rate, in turns to a node without and one with watchers of its",
             "events, and compares the latency of the transfers. *_behind is the number of events",
             "that the slowest watcher of everything lacked when the load ended."
         },
@@ -34,9 +34,13 @@ final class WatchersCommand implements Runnable {
     private static final int ACCOUNTS = 10_000;
     private static final int BATCH = 64;
     private static final int CONNECTIONS = 16;
+    private static final int WARM_UPS_MAX = 4;
 
     @Mixin
     private TargetOption target;
+
+    @Option(names = "--alone", paramLabel = "host:port", description = "like --target, for the node without watchers")
+    private String alone = "";
 
     @Option(names = "--all", paramLabel = "N", description = "watchers of everything (${DEFAULT-VALUE})")
     private int all = 2;
@@ -48,9 +52,12 @@ final class WatchersCommand implements Runnable {
     private int rate = 50_000;
 
     @Option(names = "--seconds", paramLabel = "N", description = "of each turn (${DEFAULT-VALUE})")
-    private int seconds = 5;
+    private int seconds = 30;
 
-    @Option(names = "--warmup", paramLabel = "N", description = "seconds (${DEFAULT-VALUE})")
+    @Option(
+            names = "--warmup",
+            paramLabel = "N",
+            description = "seconds, and up to 3 times more until warm (${DEFAULT-VALUE})")
     private int warmup = 20;
 
     @Option(names = "--rounds", paramLabel = "N", description = "${DEFAULT-VALUE}")
@@ -64,22 +71,30 @@ final class WatchersCommand implements Runnable {
     private Figures measure(Subject subject) {
         Funded funded = Funded.at(subject, ACCOUNTS);
         Figures figures = new Figures();
-        try (BinaryLoad line = new BinaryLoad(funded, BATCH, CONNECTIONS, 1)) {
-            for (int round = 0; round <= rounds; round++) {
-                String name = round == 0 ? "warmup" : "round" + round;
-                turn(line, seconds, figures, name + "_alone");
-                try (Watchers watchers = new Watchers(new InetSocketAddress(
+        try (Subject twin = Subject.at(alone);
+                BinaryLoad twinLine = new BinaryLoad(Funded.at(twin, ACCOUNTS), BATCH, CONNECTIONS, 1);
+                BinaryLoad line = new BinaryLoad(funded, BATCH, CONNECTIONS, 1);
+                Watchers watchers = new Watchers(new InetSocketAddress(
                         subject.address().host(), subject.address().port()))) {
-                    List<AtomicLong> seen = connect(watchers, funded.accounts());
-                    turn(line, round == 0 ? warmup : seconds, figures, name + "_watched");
-                    OptionalLong slowest =
-                            seen.stream().limit(all).mapToLong(AtomicLong::get).min();
-                    slowest.ifPresent(at -> figures.number(name + "_behind", subject.sequence() - at));
-                    figures.number(
-                                    name + "_served_watchers",
-                                    seen.stream().filter(at -> at.get() > 0).count())
-                            .number(name + "_bytes", watchers.bytes());
-                }
+            List<AtomicLong> seen = connect(watchers, funded.accounts());
+            boolean isWarm = false;
+            for (int i = 0; i < WARM_UPS_MAX && !isWarm; i++) {
+                boolean isTwinWarm = turn(twin, twinLine, warmup, figures, "warmup_alone");
+                isWarm = turn(subject, line, warmup, figures, "warmup_watched") && isTwinWarm;
+            }
+            figures.text("warm", Boolean.toString(isWarm));
+            for (int round = 1; round <= rounds; round++) {
+                String name = "round" + round;
+                turn(twin, twinLine, seconds, figures, name + "_alone");
+                long bytes = watchers.bytes();
+                turn(subject, line, seconds, figures, name + "_watched");
+                OptionalLong slowest =
+                        seen.stream().limit(all).mapToLong(AtomicLong::get).min();
+                slowest.ifPresent(at -> figures.number(name + "_behind", subject.sequence() - at));
+                figures.number(
+                                name + "_served_watchers",
+                                seen.stream().filter(at -> at.get() > 0).count())
+                        .number(name + "_bytes", watchers.bytes() - bytes);
             }
         } catch (IOException e) {
             throw new BenchException("a watcher cannot connect: " + e, e);
@@ -95,13 +110,18 @@ final class WatchersCommand implements Runnable {
         return seen;
     }
 
-    /** The first second, in which watchers come or go, is not counted. */
-    private void turn(BinaryLoad line, int measuredSeconds, Figures figures, String name) {
-        RequestRate pace = new RequestRate((double) rate / BATCH);
-        line.run(pace, TimeUnit.SECONDS.toNanos(1));
-        Tally tally = line.run(pace, TimeUnit.SECONDS.toNanos(measuredSeconds));
+    /** Measures after a first second; returns whether the node was warm. */
+    private boolean turn(Subject node, BinaryLoad line, int measuredSeconds, Figures figures, String name) {
+        LoadOptions options = new LoadOptions();
+        options.rate = Integer.toString(rate);
+        options.warmup = 1;
+        options.seconds = measuredSeconds;
+        Stretch stretch = Stretch.run(line, options, BATCH, node);
+        Tally tally = stretch.tally();
         figures.number(name + "_per_s", tally.accepted() / measuredSeconds)
                 .micros(name + "_p50_us", tally.latencies(), 50)
-                .micros(name + "_p99_us", tally.latencies(), 99);
+                .micros(name + "_p99_us", tally.latencies(), 99)
+                .number(name + "_compilers_percent", stretch.costs().compilersPercent());
+        return stretch.costs().isWarm();
     }
 }

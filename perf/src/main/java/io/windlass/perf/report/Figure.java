@@ -25,7 +25,7 @@ record Figure(String table, String part, String title, String key, String peer, 
 
     /** Whether the value is a cost, of which less is better; the key ends with the unit. */
     boolean isCost() {
-        return key.matches(".*_(us|ms|percent|mb|allocated_bytes|cpu_s_per_million)");
+        return key.matches(".*_(us|ms|percent|mb|bytes|cpu_s_per_million)");
     }
 
     /** The direction in which its ratio is better. */

@@ -1,26 +1,29 @@
 package io.windlass.perf.bench.load;
 
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 
 /** Sends several transfers per request, as one JSON array. */
 public final class BatchScript implements Script {
     static final String PATH = "/v1/transfers/batch";
 
-    private static final byte[] ITEM_STATUS = "\"http_status\":".getBytes(StandardCharsets.ISO_8859_1);
+    private static final String ITEM_STATUS = "\"http_status\":";
     private static final int STATUS_DIGITS = 3;
 
-    private final LongFunction<String> transfers;
+    private final ObjLongConsumer<ByteBuffer> transfers;
     private final int batch;
     private final long count;
+    private final ByteBuffer body;
     private long next;
 
     /** Creates a script of {@code count} transfers, {@code batch} per request. */
-    public BatchScript(LongFunction<String> transfers, int batch, long count) {
+    public BatchScript(ObjLongConsumer<ByteBuffer> transfers, int batch, long count) {
         this.transfers = transfers;
         this.batch = batch;
         this.count = count;
+        this.body = ByteBuffer.allocate(batch * JsonTransfers.BYTES_MAX);
     }
 
     @Override
@@ -30,11 +33,12 @@ public final class BatchScript implements Script {
 
     @Override
     public Buffer next() {
-        StringBuilder body = new StringBuilder("{\"transfers\":[");
+        body.clear().put(Http.ascii("{\"transfers\":["));
         for (int i = 0; i < batch && hasNext(); i++) {
-            body.append(i == 0 ? "" : ",").append(transfers.apply(next++));
+            transfers.accept(i == 0 ? body : body.put((byte) ','), next++);
         }
-        return Http.request("POST", PATH, body.append("]}").toString());
+        body.put(Http.ascii("]}"));
+        return Http.request("POST", PATH, body.array(), body.position());
     }
 
     @Override
@@ -43,20 +47,12 @@ public final class BatchScript implements Script {
             tally.fail(batch);
             return;
         }
-        for (int i = from; i + ITEM_STATUS.length + STATUS_DIGITS <= to; i++) {
-            if (bytes[i] == '"' && isItemStatus(bytes, i)) {
-                i += ITEM_STATUS.length;
-                tally.count((bytes[i] - '0') * 100 + (bytes[i + 1] - '0') * 10 + bytes[i + 2] - '0');
-            }
+        String results = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
+        int at = results.indexOf(ITEM_STATUS);
+        while (at >= 0) {
+            at += ITEM_STATUS.length();
+            tally.count(Integer.parseInt(results, at, at + STATUS_DIGITS, 10));
+            at = results.indexOf(ITEM_STATUS, at);
         }
-    }
-
-    private static boolean isItemStatus(byte[] bytes, int at) {
-        for (int i = 1; i < ITEM_STATUS.length; i++) {
-            if (bytes[at + i] != ITEM_STATUS[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -1,6 +1,8 @@
 package io.windlass.perf.bench.load;
 
+import io.windlass.edge.client.Account;
 import io.windlass.kernel.endpoint.Slots;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,12 +18,20 @@ public final class BenchAccounts {
     private final List<String> houses = new ArrayList<>();
     private final int[] places;
 
+    /** The customers' names in a row, all of one length. */
+    private final byte[] names;
+
+    /** The customers on the binary port, once a load has asked for them. */
+    List<Account> resolved = List.of();
+
     BenchAccounts(String run, int count, int partitions, int tenant) {
         this.tenant = tenant;
         this.partitions = partitions;
+        String form = "bench-%s-%0" + Math.max(7, Integer.toString(count).length()) + "d";
         for (int i = 0; i < count; i++) {
-            customers.add(String.format(Locale.ROOT, "bench-%s-%07d", run, i));
+            customers.add(String.format(Locale.ROOT, form, run, i));
         }
+        this.names = Http.ascii(String.join("", customers));
         this.places = customers.stream().mapToInt(this::partition).toArray();
         for (int i = 0; houses.size() < partitions; i++) {
             String house = "bench-" + run + "-house-" + i;
@@ -44,6 +54,11 @@ public final class BenchAccounts {
         return customers.get(index);
     }
 
+    void write(ByteBuffer out, int customer) {
+        int length = names.length / count();
+        out.put(names, customer * length, length);
+    }
+
     /** The house accounts, one per partition. */
     List<String> houses() {
         return houses;
@@ -56,7 +71,7 @@ public final class BenchAccounts {
 
     /** Whether a transfer between two customers stays in one partition. */
     boolean areTogether(int one, int other) {
-        return places[one] == places[other];
+        return partitions == 1 || places[one] == places[other];
     }
 
     private int partition(String id) {

@@ -1,9 +1,9 @@
 package io.windlass.perf.bench.load;
 
+import io.vertx.core.Future;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.client.Account;
 import io.windlass.edge.client.Client;
-import java.util.List;
 
 /**
  * Sends transfers over the binary protocol, either as packed frames or as single transfers that the
@@ -11,13 +11,14 @@ import java.util.List;
  */
 public final class BinaryLoad extends Clients {
     private static final long SMALL = 1;
+    private static final long TOO_MUCH = 10_000_000_000L;
 
     private final Pairs pairs;
     private final Ids ids;
     private final int batch;
     private final boolean usesTcc;
-    private Account[] accounts = {};
-    private long[] handles = {};
+    private final Account[] accounts;
+    private final long[] handles;
 
     /**
      * Connects to the node of the accounts.
@@ -29,11 +30,16 @@ public final class BinaryLoad extends Clients {
         this.ids = funded.ids();
         this.usesTcc = !funded.crossing().strategy().equals(Crossing.SAGA);
         this.batch = batch;
+        BenchAccounts names = funded.accounts();
         connect(
                 funded.subject().binary(),
                 connections,
                 inFlight,
-                client -> client.accounts(funded.accounts().customers()).onSuccess(this::know));
+                client -> names.resolved.isEmpty()
+                        ? client.accounts(names.customers()).onSuccess(all -> names.resolved = all)
+                        : Future.succeededFuture());
+        this.accounts = names.resolved.toArray(new Account[0]);
+        this.handles = names.resolved.stream().mapToLong(Account::handle).toArray();
     }
 
     @Override
@@ -45,9 +51,8 @@ public final class BinaryLoad extends Clients {
         }
     }
 
-    private void know(List<Account> resolved) {
-        accounts = resolved.toArray(new Account[0]);
-        handles = resolved.stream().mapToLong(Account::handle).toArray();
+    private long amount() {
+        return pairs.overdraws() ? TOO_MUCH : SMALL;
     }
 
     private void sendFrame(Client client, long due) {
@@ -60,7 +65,7 @@ public final class BinaryLoad extends Clients {
             pairs.next();
             ids.next();
             long from = handles[pairs.from()];
-            frame.add(ids.high(), ids.low(), from, handles[pairs.to()], SMALL, currency);
+            frame.add(ids.high(), ids.low(), from, handles[pairs.to()], amount(), currency);
         }
         send(client, frame, due);
     }
@@ -69,7 +74,7 @@ public final class BinaryLoad extends Clients {
 
         pairs.next();
         ids.next();
-        client.transfer(ids.uuid(), accounts[pairs.from()], accounts[pairs.to()], SMALL)
+        client.transfer(ids.uuid(), accounts[pairs.from()], accounts[pairs.to()], amount())
                 .onComplete(result -> {
                     if (result.failed()) {
                         drive.tally().fail(1);

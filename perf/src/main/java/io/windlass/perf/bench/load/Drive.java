@@ -102,7 +102,7 @@ final class Drive<L> {
 
     private void pump(long now) {
         Run<L> run = current;
-        while (!free.isEmpty() && run.sender().hasNext()) {
+        while (!free.isEmpty() && hasNext()) {
             long due = run.pace().isOpen() ? run.begin() + run.pace().dueNanos(sent) : now;
             if (due > now || due > run.end()) {
                 break;
@@ -114,13 +114,18 @@ final class Drive<L> {
         finishIfDone();
     }
 
+    private boolean hasNext() {
+        return sent < current.pace().requests() && current.sender().hasNext();
+    }
+
     private void finishIfDone() {
         if (open > 0) {
             return;
         }
-        boolean over = System.nanoTime() > current.end() || !current.sender().hasNext();
-        boolean owes =
-                current.pace().isOpen() && current.begin() + current.pace().dueNanos(sent) <= current.end();
+        boolean over = System.nanoTime() > current.end() || !hasNext();
+        boolean owes = hasNext()
+                && current.pace().isOpen()
+                && current.begin() + current.pace().dueNanos(sent) <= current.end();
         if (over && !(owes && System.nanoTime() < current.end() + DRAIN_NANOS)) {
             current.done().tryComplete();
         }

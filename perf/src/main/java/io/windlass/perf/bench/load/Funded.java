@@ -49,6 +49,11 @@ public record Funded(Subject subject, BenchAccounts accounts, Pairs pairs, Ids i
         return new Funded(subject, accounts, new Pairs(accounts, Skew.UNIFORM, other.share()), ids, other);
     }
 
+    /** From now on, this share of the transfers has insufficient funds. */
+    public void refuse(double share) {
+        pairs.refuse(share);
+    }
+
     public JsonTransfers transfers() {
         return new JsonTransfers(accounts, pairs, ids, crossing.strategy());
     }
@@ -62,7 +67,8 @@ public record Funded(Subject subject, BenchAccounts accounts, Pairs pairs, Ids i
         }
         JsonTransfers transfers = transfers();
         try (Load load = Load.connect(subject, BATCHES, 1)) {
-            Script funding = new BatchScript(number -> transfers.funding((int) number), BATCH, accounts.count());
+            Script funding = new BatchScript(
+                    (out, number) -> transfers.writeFunding(out, (int) number), BATCH, accounts.count());
             if (opened != all || load.all(funding).accepted() != accounts.count()) {
                 String hint = opened == 0 ? ": does the node need a key with read+write+operate?" : "";
                 throw new BenchException("not all accounts could be opened and funded" + hint);

@@ -9,14 +9,17 @@ public final class Http {
 
     /** A request with a JSON body. */
     public static Buffer request(String method, String path, String json) {
-        String request = method
-                + ' '
-                + path
-                + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
-                + "Content-Length: "
-                + json.length()
-                + "\r\n\r\n"
-                + json;
-        return Buffer.buffer(request.getBytes(StandardCharsets.ISO_8859_1));
+        return request(method, path, ascii(json), json.length());
+    }
+
+    static Buffer request(String method, String path, byte[] json, int length) {
+        byte[] head = ascii(
+                method + ' ' + path + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\nContent-Length: "
+                        + length + "\r\n\r\n");
+        return Buffer.buffer(head.length + length).appendBytes(head).appendBytes(json, 0, length);
+    }
+
+    static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.perf.bench.load;
 
+import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -11,6 +12,9 @@ public final class Ids {
     private static final long TIME_VERSION = 0x7000;
     private static final int TIME_SHIFT = 16;
     private static final long LOW_TIME_MASK = 0xFFFF;
+    private static final byte[] DIGITS = Http.ascii("0123456789abcdef");
+    private static final byte[] ORDER = Http.ascii("order-");
+    private static final byte DASH = '-';
 
     private final SplittableRandom random = new SplittableRandom();
     private final Kind kind;
@@ -61,8 +65,30 @@ public final class Ids {
         return low;
     }
 
-    String text() {
-        return kind == Kind.TEXT ? "order-" + Long.toHexString(low) : uuid().toString();
+    void write(ByteBuffer out) {
+        if (kind == Kind.TEXT) {
+            writeLow(out.put(ORDER));
+            return;
+        }
+        out.putLong(hex(high >>> 32));
+        for (int i = 0; i < 2; i++) {
+            long digits = hex(i == 0 ? high : low >>> 32);
+            out.put(DASH).putInt((int) (digits >>> 32)).put(DASH).putInt((int) digits);
+        }
+        out.putLong(hex(low));
+    }
+
+    void writeLow(ByteBuffer out) {
+        out.putLong(hex(low >>> 32)).putLong(hex(low));
+    }
+
+    /** The eight digits of the lower 32 bits. */
+    private static long hex(long bits) {
+        long digits = 0;
+        for (int shift = 28; shift >= 0; shift -= 4) {
+            digits = (digits << 8) | DIGITS[(int) (bits >>> shift) & 15];
+        }
+        return digits;
     }
 
     UUID uuid() {

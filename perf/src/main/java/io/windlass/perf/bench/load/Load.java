@@ -25,8 +25,13 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
 
     /** Opens the connections; {@code inFlight} limits the concurrent requests on each. */
     public static Load connect(Subject subject, int connections, int inFlight) {
+        return connect(subject, List.of(subject.address()), connections, inFlight);
+    }
+
+    /** The same, to these nodes in turn. */
+    public static Load connect(Subject subject, List<SocketAddress> nodes, int connections, int inFlight) {
         Load load = new Load(subject.credentials());
-        Waits.on(Generator.onLoop(() -> load.connectAll(subject.address(), connections, inFlight)));
+        Waits.on(Generator.onLoop(() -> load.connectAll(nodes, connections, inFlight)));
         return load;
     }
 
@@ -73,10 +78,10 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
         drive.lost(unanswered);
     }
 
-    private Future<Void> connectAll(SocketAddress target, int connections, int inFlight) {
+    private Future<Void> connectAll(List<SocketAddress> nodes, int connections, int inFlight) {
         List<Future<?>> connecting = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            connecting.add(client.connect(target).onSuccess(socket -> {
+            connecting.add(client.connect(nodes.get(i % nodes.size())).onSuccess(socket -> {
                 HttpLine line = new HttpLine(socket, this);
                 lines.add(line);
                 for (int k = 0; k < inFlight; k++) {

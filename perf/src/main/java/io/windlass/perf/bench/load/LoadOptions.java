@@ -32,6 +32,12 @@ public final class LoadOptions {
             description = "and the same load goes on before it until so many were accepted" + " (${DEFAULT-VALUE})")
     public long seen;
 
+    @Option(
+            names = "--warmup-max",
+            paramLabel = "N",
+            description = "and up to so many seconds more, until the compilers take under 5%% (${DEFAULT-VALUE})")
+    public int warmupMax;
+
     /** Whether requests follow a fixed rate. */
     public boolean isPaced() {
         return !rate.equals("max");

@@ -12,6 +12,7 @@ final class Pairs {
     private final boolean hasHotSide;
     private final double crossShare;
     private final SplittableRandom random = new SplittableRandom();
+    private double refusedShare;
     private int from;
     private int to;
 
@@ -36,6 +37,15 @@ final class Pairs {
             from = to;
             to = hot;
         }
+    }
+
+    void refuse(double share) {
+        refusedShare = share;
+    }
+
+    /** Draws whether a transfer asks for more than its payer has. */
+    boolean overdraws() {
+        return refusedShare > 0 && random.nextDouble() < refusedShare;
     }
 
     int from() {

@@ -9,7 +9,9 @@ import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -38,21 +40,44 @@ public final class Processes {
     /** CPU time a process has used, user and system, in seconds. */
     public static double cpuSeconds(long pid) {
         try {
-            String stat = Files.readString(PROC.resolve(pid + "/stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            long ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
-            return ticks / TICKS_PER_SECOND;
+            return cpuSeconds(Files.readString(PROC.resolve(pid + "/stat")));
         } catch (IOException e) {
             throw new BenchException("the process " + pid + " is gone", e);
         }
     }
 
+    private static double cpuSeconds(String stat) {
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])) / TICKS_PER_SECOND;
+    }
+
+    static NodeCost cost(long pid) {
+        Map<String, Double> threads = new HashMap<>();
+        try (DirectoryStream<Path> tasks = Files.newDirectoryStream(PROC.resolve(pid + "/task"))) {
+            for (Path task : tasks) {
+                try {
+                    String stat = Files.readString(task.resolve("stat"));
+                    threads.put(stat.substring(0, stat.lastIndexOf(')')), cpuSeconds(stat));
+                } catch (IOException ended) {
+                    // Its time stays in that of the process.
+                }
+            }
+        } catch (IOException e) {
+            throw new BenchException("the process " + pid + " is gone", e);
+        }
+        return new NodeCost(cpuSeconds(pid), number(pid, "io", "write_bytes:"), threads);
+    }
+
     /** The peak resident memory of a process, in bytes. */
     static long residentMaxBytes(long pid) {
-        try (Stream<String> lines = Files.lines(PROC.resolve(pid + "/status"))) {
-            return lines.filter(line -> line.startsWith(RESIDENT_MAX))
+        return number(pid, "status", RESIDENT_MAX) * BYTES_PER_KIBIBYTE;
+    }
+
+    private static long number(long pid, String file, String key) {
+        try (Stream<String> lines = Files.lines(PROC.resolve(pid + "/" + file))) {
+            return lines.filter(line -> line.startsWith(key))
                     .map(line -> line.replaceAll("[^0-9]", ""))
-                    .mapToLong(kibibytes -> Long.parseLong(kibibytes) * BYTES_PER_KIBIBYTE)
+                    .mapToLong(Long::parseLong)
                     .sum();
         } catch (IOException e) {
             throw new BenchException("the process " + pid + " is gone", e);

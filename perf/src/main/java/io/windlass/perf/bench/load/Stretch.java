@@ -1,49 +1,58 @@
 package io.windlass.perf.bench.load;
 
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A measured period of load: its results, and its cost to client and server. */
-public record Stretch(
-        LoadOptions options, long seen, Tally tally, double clientSeconds, Optional<Double> serverSeconds) {
+public record Stretch(double seconds, long seen, Tally tally, double clientSeconds, NodeCosts costs) {
     private static final double MILLION = 1e6;
+    private static final long AFTERMATH_NANOS = 1_000_000_000;
 
-    /** Warms up, then measures. */
-    public static Stretch run(Course course, LoadOptions options, int operationsPerRequest, Subject subject) {
-        RequestRate pace = RequestRate.of(options.rate, operationsPerRequest);
-        long seen = WarmUp.run(course, pace, options);
+    /** Warms up, then measures for the time of the options. */
+    public static Stretch run(Course course, LoadOptions options, int perRequest, Subject subject) {
+        return run(course, options, perRequest, subject, 0);
+    }
+
+    /** A {@code count} above 0 replaces the time. It is rounded up to whole requests. */
+    public static Stretch run(Course course, LoadOptions options, int perRequest, Subject subject, long count) {
+        RequestRate pace = RequestRate.of(options.rate, perRequest);
+        long seen = WarmUp.run(course, pace, options)
+                + WarmUp.untilCompiled(course, pace, options.warmupMax, subject::costs);
+        NodeCosts before = subject.costs();
         long self = ProcessHandle.current().pid();
         double client = Processes.cpuSeconds(self);
-        Optional<Double> server = subject.cpuSeconds();
-        Tally tally = course.run(pace, TimeUnit.SECONDS.toNanos(options.seconds));
+        double seconds = options.seconds;
+        Tally tally;
+        if (count > 0) {
+            long begin = System.nanoTime();
+            tally = course.run(new RequestRate(pace.perSecond(), (count - 1) / perRequest + 1), Long.MAX_VALUE / 2);
+            seconds = (System.nanoTime() - begin) / 1e9;
+            // Followers, files of ids and snapshots lag behind the answers, and belong to the cost.
+            Waits.on(Generator.VERTX.timer(AFTERMATH_NANOS, TimeUnit.NANOSECONDS));
+        } else {
+            tally = course.run(pace, TimeUnit.SECONDS.toNanos(options.seconds));
+        }
         return new Stretch(
-                options,
+                seconds,
                 seen,
                 tally,
                 Processes.cpuSeconds(self) - client,
-                server.flatMap(before -> subject.cpuSeconds().map(after -> after - before)));
+                subject.costs().since(before));
     }
 
     /** Adds the rate, the counts, the number accepted during warm-up, and the latencies. */
     public void addTo(Figures figures, String rateKey) {
-        figures.number(rateKey, (double) tally.accepted() / options.seconds)
+        figures.number(rateKey, tally.accepted() / seconds)
                 .outcomes(tally)
-                .number("seconds", options.seconds)
+                .number("seconds", Math.round(seconds))
                 .number("seen", seen)
                 .latencies(tally.latencies());
     }
 
-    /** Adds the cost of a million accepted operations. */
+    /** Adds the cost of the accepted operations. */
     public void addCostTo(Figures figures) {
-        figures.text(
-                        "server_cpu_s_per_million",
-                        serverSeconds.map(this::perMillion).orElse("unknown"))
-                .text("client_cpu_s_per_million", perMillion(clientSeconds));
-    }
-
-    private String perMillion(double seconds) {
-        return String.format(Locale.ROOT, "%.2f", seconds / Math.max(1, tally.accepted()) * MILLION);
+        long operations = Math.max(1, tally.accepted());
+        costs.addTo(figures, operations);
+        figures.number("client_cpu_s_per_million", clientSeconds * MILLION / operations);
     }
 
     /** The rate, the latencies and the cost. */

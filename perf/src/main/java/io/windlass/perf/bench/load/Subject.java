@@ -50,7 +50,7 @@ public final class Subject implements AutoCloseable {
         return own(scratch -> OwnProcess.node(directory, List.of(), settings));
     }
 
-    /** Nodes after the first get no load, and count in {@link #cpuSeconds} and {@link #meters}. */
+    /** All nodes count in {@link #costs} and {@link #meters}. */
     static Subject running(String target, TargetCredentials credentials) {
         return new Subject(Scratch::make, Optional.empty(), target, credentials);
     }
@@ -107,6 +107,10 @@ public final class Subject implements AutoCloseable {
         return nodes.get(0);
     }
 
+    public List<SocketAddress> addresses() {
+        return nodes;
+    }
+
     TargetCredentials credentials() {
         return credentials;
     }
@@ -134,11 +138,14 @@ public final class Subject implements AutoCloseable {
 
     /** CPU seconds the nodes have used; nothing if one is not on this machine. */
     public Optional<Double> cpuSeconds() {
-        Optional<Double> sum = Optional.of(0.0);
-        for (SocketAddress one : nodes) {
-            sum = sum.flatMap(so -> process(one, Processes::cpuSeconds).map(more -> so + more));
-        }
-        return sum;
+        return Optional.of(costs()).filter(all -> !all.nodes().isEmpty()).map(NodeCosts::seconds);
+    }
+
+    NodeCosts costs() {
+        List<NodeCost> found = nodes.stream()
+                .flatMap(one -> process(one, Processes::cost).stream())
+                .toList();
+        return new NodeCosts(found.size() == nodes.size() ? found : List.of());
     }
 
     /** The memory of the node's tables, in bytes. */

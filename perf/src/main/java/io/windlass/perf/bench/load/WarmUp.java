@@ -1,6 +1,7 @@
 package io.windlass.perf.bench.load;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The load before a measurement; it lasts for a minimum time and a minimum accepted count. */
 final class WarmUp {
@@ -26,6 +27,22 @@ final class WarmUp {
             }
             accepted += more;
             System.err.println(accepted + " of " + options.seen + " were accepted before");
+        }
+        return accepted;
+    }
+
+    /** Goes on until a slice is warm, or says that none was; returns the accepted operations. */
+    static long untilCompiled(Course course, RequestRate pace, int secondsMax, Supplier<NodeCosts> costs) {
+        long accepted = 0;
+        for (int seconds = 0; seconds < secondsMax; seconds += SLICE_SECONDS) {
+            NodeCosts before = costs.get();
+            accepted += course.run(pace, SLICE_NANOS).accepted();
+            if (costs.get().since(before).isWarm()) {
+                return accepted;
+            }
+        }
+        if (secondsMax > 0) {
+            System.err.println("not warm: the compilers did not fall below " + NodeCosts.WARM_PERCENT + "%");
         }
         return accepted;
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,21 @@ class WarmUpTest {
     void aNodeThatAcceptsNoMoreEndsIt() {
         options.seen = 1;
         assertThrows(BenchException.class, () -> WarmUp.run(accepting(0), RequestRate.MAX, options));
+    }
+
+    @Test
+    void itEndsWithTheFirstSliceInWhichTheCompilersRest() {
+        assertEquals(30, WarmUp.untilCompiled(accepting(10), RequestRate.MAX, 60, () -> compilingFor(2)));
+    }
+
+    @Test
+    void itEndsAtItsBoundIfTheCompilersNeverRest() {
+        assertEquals(40, WarmUp.untilCompiled(accepting(10), RequestRate.MAX, 20, () -> compilingFor(99)));
+    }
+
+    private NodeCosts compilingFor(int slices) {
+        double compiled = Math.min(slices, seconds.size());
+        return new NodeCosts(List.of(new NodeCost(5.0 * seconds.size(), 0, Map.of("7 (C2 CompilerThre", compiled))));
     }
 
     private Course accepting(int each) {
