@@ -250,7 +250,7 @@ snapshot:
                      # above 64 MiB, twice its size
 
 ids:                 # idempotency keys (transaction ids), which never expire
-  hot: 4000000       # this many transaction ids of each partition stay in memory, about 80 bytes each;
+  hot: 1000000       # this many transaction ids of each partition stay in memory, about 80 bytes each;
                      # fewer once the tables use half of their memory
   sealed: 1000000    # older ids in each file on disk; fewer when memory is short
 

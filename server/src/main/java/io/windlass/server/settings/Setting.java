@@ -138,7 +138,7 @@ public enum Setting {
     S3_TOKEN("", Kind.SECRET),
     SNAPSHOT_BYTES("268435456"),
     SNAPSHOT_EVENTS("2000000"),
-    IDS_HOT("4000000"),
+    IDS_HOT("1000000"),
     IDS_SEALED("1000000"),
     MEMORY_TABLES("0"),
     MEMORY_PARTS(""),

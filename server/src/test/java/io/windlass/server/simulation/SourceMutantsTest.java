@@ -71,8 +71,8 @@ public class SourceMutantsTest {
                     "the stages decide an id that was used",
                     new SourceMutant(
                             WALLET + "ledger/TransferArrays.java",
-                            "return ids.addIfAbsent(i);",
-                            "return ids.addIfAbsent(i) || true;"),
+                            "return ids.addWhileAbsent(from, to);",
+                            "return Math.min(to, ids.addWhileAbsent(from, to) + 1);"),
                     ""),
             new Planted(
                     "the stages ignore a frozen destination",

@@ -20,6 +20,7 @@ import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.AppendBatch;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.OpenRows;
 import io.windlass.kernel.table.RowBatch;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowCursor;
@@ -253,6 +254,11 @@ public final class FeatureMutants {
         @Override
         public RowBatch batch(int capacity) {
             return rows.batch(capacity);
+        }
+
+        @Override
+        public OpenRows openRows(int capacity) {
+            return rows.openRows(capacity);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.windlass.kernel.answer;
 
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -86,7 +85,12 @@ public record Unavailable(Reason reason, String detail) implements Answer {
 
         /** The reason with a number, if there is one. */
         public static Optional<Reason> of(int number) {
-            return Arrays.stream(values()).filter(one -> one.number == number).findFirst();
+            for (Reason one : values()) {
+                if (one.number == number) {
+                    return Optional.of(one);
+                }
+            }
+            return Optional.empty();
         }
     }
 }

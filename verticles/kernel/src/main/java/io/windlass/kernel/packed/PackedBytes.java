@@ -17,6 +17,7 @@ public abstract class PackedBytes<S> implements Packed<S> {
     private final Packed.Caller caller;
     private final byte[] bytes;
     private final int size;
+    private final int count;
     private final PackedResults results;
 
     /**
@@ -31,7 +32,8 @@ public abstract class PackedBytes<S> implements Packed<S> {
         this.caller = caller;
         this.bytes = bytes;
         this.size = size;
-        this.results = new PackedResults(bytes.length / size);
+        this.count = bytes.length / size;
+        this.results = new PackedResults(count);
     }
 
     /** The sender of the commands. */
@@ -66,7 +68,7 @@ public abstract class PackedBytes<S> implements Packed<S> {
 
     @Override
     public final int count() {
-        return bytes.length / size;
+        return count;
     }
 
     @Override

@@ -40,9 +40,11 @@ public final class PackedResults {
 
     /** Records a command's success at {@code moment}. */
     public void done(int index, int flags, Moment moment, long first, long second) {
-        refused(index, 0, flags);
-        stands(index, moment);
         int at = index * ResultLayout.BYTES;
+        u32(bytes, at, index);
+        u16(bytes, at + ResultLayout.CODE_AT, 0);
+        u16(bytes, at + ResultLayout.FLAGS_AT, flags);
+        stands(index, moment);
         u64(bytes, at + ResultLayout.FIRST_AT, first);
         u64(bytes, at + ResultLayout.SECOND_AT, second);
     }

@@ -100,9 +100,20 @@ final class Chunks {
         return number(count++);
     }
 
-    /** Counts a row without storing it. No other row may be in memory. */
-    void pass() {
-        count++;
+    /** Appends the encoded rows {@code from} up to {@code to}, in a table whose rows never change. */
+    void appendAll(long[] rows, int from, int to) {
+        for (int next = from; next < to; ) {
+            int number = append();
+            int part = Math.min(to - next, ROWS - (number & MASK));
+            System.arraycopy(rows, next * words, writable(number), offset(number), part * words);
+            count += part - 1;
+            next += part;
+        }
+    }
+
+    /** Counts rows without storing them. No other row may be in memory. */
+    void pass(int rows) {
+        count += rows;
         first = count;
     }
 

@@ -137,9 +137,14 @@ public interface Rows<R> {
     /** Reserves capacity for a total of {@code rows} committed rows, before many are added. */
     default void reserve(int rows) {}
 
-    /** A reusable look-up of up to {@code capacity} keys, in a table whose rows change. */
+    /** A reusable look-up of up to {@code capacity} committed rows, in a table whose rows change. */
     default RowBatch batch(int capacity) {
         throw new Invariant("these rows are not found in batches");
+    }
+
+    /** The same for decided rows of a numbered table that events will change. */
+    default OpenRows openRows(int capacity) {
+        throw new Invariant("these rows are not changed in batches");
     }
 
     /** A reusable batch of up to {@code capacity} new rows, for an ageing table. */

@@ -32,7 +32,7 @@
  * commits. Keys are passed as words, and the most frequent event is applied directly from its
  * bytes, because allocations push rows out of the CPU cache.
  *
- * <p>{@link io.windlass.kernel.table.RowBatch} and {@link io.windlass.kernel.table.AppendBatch} take the keys of
+ * <p>{@code RowBatch}, {@code OpenRows} and {@code AppendBatch} take the keys of
  * hundreds of commands through each of these steps together.
  */
 package io.windlass.kernel.table;

@@ -175,8 +175,8 @@ public record Limits(
      * @param sealed the rows per archive file, at least 1; fewer when memory is short
      */
     public record Ids(long hot, int sealed) {
-        /** Some minutes of a busy partition, and files of about 60 MB. */
-        public static final Ids DEFAULT = new Ids(4_000_000, 1_000_000);
+        /** A minute of single requests at their full rate, and files of about 60 MB. */
+        public static final Ids DEFAULT = new Ids(1_000_000, 1_000_000);
     }
 
     /**

@@ -57,7 +57,7 @@ final class CheckedFrame<S> implements OpenFrame {
         Optional<Event<S>> usual = packed.usual(live.decided(), index, moment);
         Read<Command<S>> read = packed.command(live.decided(), index);
         if (usual.isPresent()) {
-            expected = ofObject();
+            expected = ofObject(live.decided());
             assertArrayEquals(bytes(expectedEvent(usual.get().type())), bytes(usual.get()), "not the usual bytes");
             packed.logged(index, usual.get(), moment);
             live.submit(((Read.Good<Command<S>>) read).value());
@@ -74,16 +74,16 @@ final class CheckedFrame<S> implements OpenFrame {
         return live.next();
     }
 
-    /** The rows are still those before the command. */
+    /** Little room, so that groups are also decided in stretches. */
     @Override
-    public boolean takes(int type, int bytes) {
-        expected = ofObject();
+    public int room(int type, int bytes) {
         bytesMax = bytes;
-        return true;
+        return 1 + live.log().size() % 100;
     }
 
     @Override
     public Sink beginEvent(int type) {
+        expected = ofObject(live.plain());
         expectedEvent(type);
         body.clear();
         return body;
@@ -102,9 +102,9 @@ final class CheckedFrame<S> implements OpenFrame {
         place++;
     }
 
-    private Outcome<S> ofObject() {
-        Command<S> command = ((Read.Good<Command<S>>) packed.command(live.decided(), group[place])).value();
-        return live.feature().decide(command, live.decided(), next());
+    private Outcome<S> ofObject(S state) {
+        Command<S> command = ((Read.Good<Command<S>>) packed.command(state, group[place])).value();
+        return live.feature().decide(command, state, next());
     }
 
     private Event<S> expectedEvent(int type) {

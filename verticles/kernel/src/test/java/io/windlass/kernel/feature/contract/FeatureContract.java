@@ -228,7 +228,7 @@ public final class FeatureContract {
         assertEquals(live.tables().digest(), loaded.digest(), "a snapshot has another digest");
         if (feature instanceof FastReplayFeature<S>) {
             assertArrayEquals(
-                    expected, SavedTables.save(live.followed(live.log().size())), "bytes lead to other rows");
+                    expected, SavedTables.save(FollowedLog.of(live, live.log().size())), "bytes lead to other rows");
         }
     }
 

@@ -2,7 +2,6 @@ package io.windlass.kernel.feature.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Plan;
@@ -14,10 +13,6 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.GenesisFeature;
 import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.packed.PackedCommands;
-import io.windlass.kernel.partition.events.EventCodec;
-import io.windlass.kernel.partition.events.FeatureStates;
-import io.windlass.kernel.partition.events.Replay;
-import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
@@ -63,6 +58,8 @@ public final class LiveRun<S> {
     /** Gives the rule that decides a command, so that a test can log the events of an earlier release. */
     public UnaryOperator<Command<S>> rules = UnaryOperator.identity();
 
+    private Optional<S> plain = Optional.empty();
+    private int plainCount;
     private int committedCount;
     long time = FIRST_NANOS;
     long reads;
@@ -178,22 +175,12 @@ public final class LiveRun<S> {
         return new CheckedFrame<>(this, packed, group).decideAll();
     }
 
-    /** The tables of a follower that gets the first {@code count} events. */
-    public Tables followed(int count) {
-        FeatureStates follower = new FeatureStates(List.of(feature));
-        EventCodec codec = follower.newCodec();
-        Replay replay = new Replay(partition, codec, follower.tables());
-        for (int next = 0; next < count; ) {
-            Moment first = log.get(next).moment();
-            List<Entry> frame = log.subList(next, count).stream()
-                    .takeWhile(entry -> entry.moment().timeNanos() == first.timeNanos())
-                    .toList();
-            Sink bytes = new Sink(0);
-            frame.forEach(entry -> codec.write(event(entry), bytes));
-            replay.frame(new Consensus.Proposal(first.sequence(), first.timeNanos(), frame.size(), bytes.toBytes()));
-            next += frame.size();
-        }
-        return follower.tables();
+    /** A state of its own, which has applied the log's events as records, one at a time. */
+    S plain() {
+        plain = plain.or(() -> Optional.of(feature.state(new Tables(feature.tables()).committed())));
+        log.subList(plainCount, log.size()).forEach(entry -> event(entry).evolve(plain.get(), entry.moment()));
+        plainCount = log.size();
+        return plain.get();
     }
 
     /** The outcome that a command would have now. */
@@ -335,6 +322,8 @@ public final class LiveRun<S> {
     public void drop() {
         tables.drop();
         sealed.clear();
+        plain = Optional.empty();
+        plainCount = 0;
         log.subList(committedCount, log.size()).clear();
         time += FRAME_NANOS;
     }

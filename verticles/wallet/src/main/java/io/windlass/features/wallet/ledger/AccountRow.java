@@ -50,6 +50,10 @@ public record AccountRow(
         };
     }
 
+    static Id128 name(long[] words, int at) {
+        return new Id128(words[at + NAME], words[at + NAME + 1]);
+    }
+
     static int tenant(long packed) {
         return (int) (packed >>> 32);
     }
@@ -163,7 +167,7 @@ public record AccountRow(
                     words[at + VERSION]);
             return new AccountRow(
                     words[at + HANDLE],
-                    new Id128(words[at + NAME], words[at + NAME + 1]),
+                    AccountRow.name(words, at),
                     tenant(packed),
                     currency(packed),
                     AccountKind.CODES.get(kindCode(packed)),

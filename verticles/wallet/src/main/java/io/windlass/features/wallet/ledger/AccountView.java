@@ -3,6 +3,7 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.table.RowCursor;
 
 /**
@@ -39,6 +40,12 @@ public record AccountView(RowCursor row) {
 
     public AccountState state() {
         return AccountState.CODES.get(AccountRow.stateCode(row.word(AccountRow.PACKED)));
+    }
+
+    /** Whether it is closed, or frozen in this direction. */
+    boolean stops(Direction direction) {
+        return AccountRow.stateCode(row.word(AccountRow.PACKED)) != AccountState.OPEN.code()
+                && (state().isClosed() || state().stops(direction));
     }
 
     public long posted() {

@@ -1,5 +1,8 @@
 package io.windlass.features.wallet.ledger;
 
+import static io.windlass.base.wire.LittleEndian.u32;
+import static io.windlass.base.wire.LittleEndian.u64;
+
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.packed.OpenFrame;
 
@@ -14,9 +17,13 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
     /** The largest body without its tail: that of a {@link Transferred} with all skip links. */
     private static final int BYTES_MAX = 136;
 
-    static boolean fits(TransferTails tails, int tail, OpenFrame frame) {
-        int type = tails.hasNote(tail) ? WalletEvent.TRANSFER_NOTED : WalletEvent.TRANSFERRED;
-        return frame.takes(type, BYTES_MAX + tails.length(tail));
+    private static final int REQUEST_BYTES = 56;
+    private static final int TRANSFERRED_BYTES = 88;
+
+    /** The number of a batch's transfers for which the frame surely has room. */
+    static int room(TransferTails tails, OpenFrame frame) {
+        int type = tails.longest() > 0 ? WalletEvent.TRANSFER_NOTED : WalletEvent.TRANSFERRED;
+        return frame.room(type, BYTES_MAX + tails.longest());
     }
 
     void transferred(int i, TransferTails tails, int tail, OpenFrame frame) {
@@ -28,9 +35,13 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
             int fromLevels = Skips.levels(source.version() + 1);
             int toLevels = Skips.levels(destination.version() + 1);
             Sink sink = frame.beginEvent(WalletEvent.TRANSFERRED);
-            writeRequest(i, tails.flags(tail), fromLevels | toLevels << Transferred.LEVEL_BITS, sink);
-            sink.u64(transfers.balances[2 * i]).u64(transfers.balances[2 * i + 1]);
-            sink.u64(source.lastSequence()).u64(destination.lastSequence());
+            int at = sink.claim(TRANSFERRED_BYTES);
+            byte[] body = sink.array();
+            writeRequest(i, tails.flags(tail), fromLevels | toLevels << Transferred.LEVEL_BITS, body, at);
+            u64(body, at + 56, transfers.balances[2 * i]);
+            u64(body, at + 64, transfers.balances[2 * i + 1]);
+            u64(body, at + 72, source.lastSequence());
+            u64(body, at + 80, destination.lastSequence());
             tails.writeIdText(tail, sink);
             if (fromLevels + toLevels > 0) {
                 state.skipsOf(source.handle(), fromLevels).write(sink, fromLevels);
@@ -45,17 +56,22 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
             denial.write(tails.writeTransfer(tail, frame.beginEvent(NotedRefused.TYPE)));
         } else {
             Sink sink = frame.beginEvent(WalletEvent.TRANSFER_REFUSED);
-            writeRequest(i, tails.flags(tail), denial.why().loggedCode(), sink);
+            int at = sink.claim(REQUEST_BYTES);
+            writeRequest(i, tails.flags(tail), denial.why().loggedCode(), sink.array(), at);
             tails.writeIdText(tail, sink.u64(denial.available()));
         }
         frame.endEvent(EventNames.TRANSFER_REJECTED);
     }
 
-    /** Both events without a note begin alike, but for their second byte. */
-    private void writeRequest(int i, int flags, int second, Sink sink) {
-        sink.u8(flags).u8(second).u16(source.currency()).u32(source.tenant());
-        sink.u64(transfers.idHigh(i)).u64(transfers.idLow(i));
-        sink.u64(source.handle()).u64(destination.handle());
-        sink.u64(transfers.amounts[i]).u64(transfers.bodyHash(i));
+    /** Both events without a note begin alike, but for their second byte. Their records show the offsets. */
+    private void writeRequest(int i, int flags, int second, byte[] body, int at) {
+        u32(body, at, flags | second << Byte.SIZE | source.currency() << Short.SIZE);
+        u32(body, at + 4, source.tenant());
+        u64(body, at + 8, transfers.idHigh(i));
+        u64(body, at + 16, transfers.idLow(i));
+        u64(body, at + 24, transfers.handles[2 * i]);
+        u64(body, at + 32, transfers.handles[2 * i + 1]);
+        u64(body, at + 40, transfers.amounts[i]);
+        u64(body, at + 48, transfers.bodyHash(i));
     }
 }

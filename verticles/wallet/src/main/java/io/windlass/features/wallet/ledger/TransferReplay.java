@@ -3,6 +3,8 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.feature.EncodedEvents;
+import io.windlass.kernel.table.RowBatch;
+import io.windlass.kernel.table.Rows;
 
 /**
  * Applies logged transfers on a follower and in a replay, in the same stages as {@link StagedTransfers}. The events
@@ -17,11 +19,13 @@ public final class TransferReplay {
 
     private final Wallets state;
     private final TransferArrays transfers;
+    private final RowBatch accounts;
 
     /** The place of each event among the transfers, or {@link #OTHER}. */
     private final int[] places = new int[TransferArrays.CAPACITY];
 
-    TransferReplay(Wallets state, TransferArrays transfers) {
+    TransferReplay(Wallets state, Rows<AccountRow> accounts, TransferArrays transfers) {
+        this.accounts = accounts.batch(2 * TransferArrays.CAPACITY);
         this.state = state;
         this.transfers = transfers;
     }
@@ -32,12 +36,30 @@ public final class TransferReplay {
         for (int event = 0; event < events.count(); event++) {
             places[event] = events.version(event) == VERSION && read(events, event, count) ? count++ : OTHER;
         }
-        transfers.load(count);
+        accounts.load(transfers.handles, 2 * count);
         for (int event = 0; event < events.count(); event++) {
-            if (places[event] != OTHER && events.type(event) == WalletEvent.TRANSFER_NOTED) {
-                transfers.hashBody(places[event]);
+            if (places[event] != OTHER && !completeId(places[event], events.type(event))) {
+                places[event] = OTHER;
             }
         }
+        transfers.ids.load(count);
+    }
+
+    /** False if an account is missing, which an earlier event of the group opens. */
+    private boolean completeId(int i, int type) {
+        if (!accounts.has(2 * i) || !accounts.has(2 * i + 1)) {
+            return false;
+        }
+        Id128 payer = name(2 * i);
+        transfers.setScope(i, payer.high(), payer.low());
+        if (type == WalletEvent.TRANSFER_NOTED) {
+            transfers.hashBody(i, AccountRow.tenant(accounts.word(2 * i, AccountRow.PACKED)), payer, name(2 * i + 1));
+        }
+        return true;
+    }
+
+    private Id128 name(int account) {
+        return new Id128(accounts.word(account, AccountRow.NAME), accounts.word(account, AccountRow.NAME + 1));
     }
 
     private boolean read(EncodedEvents events, int event, int i) {
@@ -65,15 +87,19 @@ public final class TransferReplay {
 
     /** Applies the events from {@code from} on, and returns the first that it leaves to the caller. */
     public int apply(EncodedEvents events, int from) {
-        for (int event = from; event < events.count(); event++) {
-            int i = places[event];
-            long sequence = events.sequence(event);
-            if (i == OTHER || !transfers.hasAccounts(i) || !transfers.claimId(i, sequence)) {
-                return event;
-            }
-            state.post(transfers.handle(2 * i), transfers.balances[2 * i], sequence);
-            state.post(transfers.handle(2 * i + 1), transfers.balances[2 * i + 1], sequence);
+        int end = from;
+        while (end < events.count() && places[end] != OTHER) {
+            end++;
         }
-        return events.count();
+        if (end == from) {
+            return from;
+        }
+        int first = places[from];
+        long sequence = events.sequence(from);
+        int claimed = transfers.claimIds(first, first + end - from, sequence);
+        for (int account = 2 * first; account < 2 * claimed; account++) {
+            state.post(transfers.handles[account], transfers.balances[account], sequence + account / 2 - first);
+        }
+        return from + claimed - first;
     }
 }

@@ -29,6 +29,7 @@ import io.windlass.features.wallet.standing.Direction;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.contract.FollowedLog;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.packed.ItemOutcomes;
@@ -279,6 +280,6 @@ class PackedModelProperties {
 
     /** The state that a fresh start makes of the committed events. */
     private long digestOfReplay() {
-        return live.followed(committed.events).digest();
+        return FollowedLog.of(live, committed.events).digest();
     }
 }
