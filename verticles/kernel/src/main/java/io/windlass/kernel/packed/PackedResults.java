@@ -28,6 +28,9 @@ public final class PackedResults {
 
     private final byte[] bytes;
 
+    /** While it is false, a search for commands to send again need not read the results. */
+    private boolean mayHaveFailed;
+
     /** Allocates {@code count} results. */
     public PackedResults(int count) {
         this.bytes = new byte[count * ResultLayout.BYTES];
@@ -40,17 +43,19 @@ public final class PackedResults {
 
     /** Records a command's success at {@code moment}. */
     public void done(int index, int flags, Moment moment, long first, long second) {
+        byte[] all = bytes;
         int at = index * ResultLayout.BYTES;
-        u32(bytes, at, index);
-        u16(bytes, at + ResultLayout.CODE_AT, 0);
-        u16(bytes, at + ResultLayout.FLAGS_AT, flags);
+        u32(all, at, index);
+        u16(all, at + ResultLayout.CODE_AT, 0);
+        u16(all, at + ResultLayout.FLAGS_AT, flags);
+        u64(all, at + ResultLayout.FIRST_AT, first);
+        u64(all, at + ResultLayout.SECOND_AT, second);
         stands(index, moment);
-        u64(bytes, at + ResultLayout.FIRST_AT, first);
-        u64(bytes, at + ResultLayout.SECOND_AT, second);
     }
 
     /** Records a command's failure, clearing any earlier outcome that did not commit. */
     public void refused(int index, int code, int flags) {
+        mayHaveFailed = true;
         int at = index * ResultLayout.BYTES;
         u32(bytes, at, index);
         u16(bytes, at + ResultLayout.CODE_AT, code);
@@ -92,6 +97,7 @@ public final class PackedResults {
 
     /** Copies the consecutive results in {@code others} to {@code indexes}. */
     public void take(int[] indexes, byte[] others) {
+        mayHaveFailed = true;
         for (int i = 0; i < indexes.length; i++) {
             int at = indexes[i] * ResultLayout.BYTES;
             System.arraycopy(others, i * ResultLayout.BYTES, bytes, at, ResultLayout.BYTES);
@@ -101,7 +107,7 @@ public final class PackedResults {
 
     /** See {@link PackedCommands#unavailable}. */
     public Optional<Unavailable.Reason> unavailable(int index) {
-        int code = u16(bytes, index * ResultLayout.BYTES + ResultLayout.CODE_AT);
+        int code = mayHaveFailed ? u16(bytes, index * ResultLayout.BYTES + ResultLayout.CODE_AT) : 0;
         return code == 0 ? Optional.empty() : Unavailable.Reason.of(code);
     }
 }

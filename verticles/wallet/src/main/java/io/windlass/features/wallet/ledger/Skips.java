@@ -29,7 +29,8 @@ public record Skips(long by64, long by4096, long by262144) {
      * version after it.
      */
     public static int levels(long version) {
-        return Math.min(Long.numberOfTrailingZeros(version) / BITS, LEVELS);
+        int zeros = Long.numberOfTrailingZeros(version);
+        return zeros < BITS ? 0 : Math.min(zeros / BITS, LEVELS);
     }
 
     /** The links to store in an event: the lowest {@code levels}, with the others set to 0. */

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.ledger;
 
-import static io.windlass.base.wire.LittleEndian.u32;
 import static io.windlass.base.wire.LittleEndian.u64;
 
 import io.windlass.base.wire.Sink;
@@ -27,7 +26,8 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
     }
 
     void transferred(int i, TransferTails tails, int tail, OpenFrame frame) {
-        if (tails.hasNote(tail)) {
+        int flags = tails.flags(tail);
+        if ((flags & Transfer.NOTED) != 0) {
             Sink sink = tails.writeTransfer(tail, frame.beginEvent(WalletEvent.TRANSFER_NOTED));
             Posting.of(state, source, -transfers.amounts[i], 0, 0).write(sink);
             Posting.of(state, destination, transfers.amounts[i], 0, 0).write(sink);
@@ -37,13 +37,16 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
             Sink sink = frame.beginEvent(WalletEvent.TRANSFERRED);
             int at = sink.claim(TRANSFERRED_BYTES);
             byte[] body = sink.array();
-            writeRequest(i, tails.flags(tail), fromLevels | toLevels << Transferred.LEVEL_BITS, body, at);
-            u64(body, at + 56, transfers.balances[2 * i]);
-            u64(body, at + 64, transfers.balances[2 * i + 1]);
-            u64(body, at + 72, source.lastSequence());
-            u64(body, at + 80, destination.lastSequence());
-            tails.writeIdText(tail, sink);
-            if (fromLevels + toLevels > 0) {
+            writeRequest(i, flags, fromLevels | toLevels << Transferred.LEVEL_BITS, body, at);
+            put(
+                    body,
+                    at + REQUEST_BYTES,
+                    transfers.balances[2 * i],
+                    transfers.balances[2 * i + 1],
+                    source.lastSequence(),
+                    destination.lastSequence());
+            if ((flags | fromLevels | toLevels) != 0) {
+                tails.writeIdText(tail, sink);
                 state.skipsOf(source.handle(), fromLevels).write(sink, fromLevels);
                 state.skipsOf(destination.handle(), toLevels).write(sink, toLevels);
             }
@@ -65,13 +68,23 @@ record TransferEncoder(Wallets state, TransferArrays transfers, AccountView sour
 
     /** Both events without a note begin alike, but for their second byte. Their records show the offsets. */
     private void writeRequest(int i, int flags, int second, byte[] body, int at) {
-        u32(body, at, flags | second << Byte.SIZE | source.currency() << Short.SIZE);
-        u32(body, at + 4, source.tenant());
-        u64(body, at + 8, transfers.idHigh(i));
-        u64(body, at + 16, transfers.idLow(i));
-        u64(body, at + 24, transfers.handles[2 * i]);
-        u64(body, at + 32, transfers.handles[2 * i + 1]);
-        u64(body, at + 40, transfers.amounts[i]);
-        u64(body, at + 48, transfers.bodyHash(i));
+        long head = flags
+                | second << Byte.SIZE
+                | (long) source.currency() << Short.SIZE
+                | (long) source.tenant() << Integer.SIZE;
+        long idHigh = transfers.idHigh(i);
+        long idLow = transfers.idLow(i);
+        put(body, at + 24, source.handle(), destination.handle(), transfers.amounts[i], transfers.bodyHash(i));
+        u64(body, at, head);
+        u64(body, at + 8, idHigh);
+        u64(body, at + 16, idLow);
+    }
+
+    /** Takes four values at once, because the JIT compiler reads all fields again after each such store. */
+    private static void put(byte[] body, int at, long first, long second, long third, long fourth) {
+        u64(body, at, first);
+        u64(body, at + 8, second);
+        u64(body, at + 16, third);
+        u64(body, at + 24, fourth);
     }
 }
