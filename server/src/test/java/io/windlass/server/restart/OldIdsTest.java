@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.archive.Shape;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.simulation.SimulatedDisk;
@@ -43,6 +47,29 @@ class OldIdsTest {
         forgetSnapshots();
         machine = restarted(Limits.State.DEFAULT);
         assertEquals(digest, machine.partition().digest(), "nothing has left memory in this one");
+    }
+
+    @Test
+    void filesAreSlimOnceAllNodesReadThemAndBothKindsAreRecalled() throws IOException {
+        List<Feature<?>> features = List.of(new WalletFeature(), FormatFeature.ONLY);
+        Machine machine = new Machine(disk, AGEING, features).boot();
+        prepare(machine);
+        transfers(machine, 0, TRANSFERS);
+        assertTrue(disk.list(ARCHIVE).stream().noneMatch(name -> name.contains("slim")));
+
+        machine.formatInUse(Shape.SLIM_FORMAT);
+        transfers(machine, TRANSFERS, 2 * TRANSFERS);
+        machine.time().settle();
+
+        assertTrue(disk.list(ARCHIVE).stream().anyMatch(name -> name.endsWith("-slim.sealed")));
+        disk.kill();
+        disk.restart();
+        assertTrue(machine.boot().note("restored").isPresent());
+        for (int id = 0; id < 2 * TRANSFERS; id++) {
+            Reply again = machine.call("POST /v1/transfers", transfer(id, "1.00"));
+            assertTrue(again.replayed());
+            assertEquals(first.get(id).positions(), again.positions());
+        }
     }
 
     @Test

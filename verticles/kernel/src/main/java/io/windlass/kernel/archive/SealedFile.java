@@ -2,7 +2,6 @@ package io.windlass.kernel.archive;
 
 import io.windlass.base.wire.LittleEndian;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -103,8 +102,7 @@ final class SealedFile {
         for (int word = 0; word < words; word++) {
             row[word] = LittleEndian.u64(rows, at + word * Long.BYTES);
         }
-        int keyWords = holding.shape().keyWords();
-        return Arrays.equals(row, 0, keyWords, key, 0, keyWords) ? Optional.of(row) : Optional.empty();
+        return holding.shape().match(row, key);
     }
 
     private void checkHashes(Known known) throws IOException {

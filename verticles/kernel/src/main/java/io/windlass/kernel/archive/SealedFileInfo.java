@@ -7,7 +7,7 @@ import io.windlass.base.wire.Source;
  * The metadata of a sealed file.
  *
  * <pre>
- *   table text | key words u32 | words u32 | count u32
+ *   table text | key words u16 | slim u16 | words u32 | count u32
  *   | first sequence u64 | last sequence u64 | digest u64
  * </pre>
  *
@@ -22,19 +22,27 @@ public record SealedFileInfo(Shape shape, int count, long firstSequence, long la
 
     /** Writes this metadata to {@code sink}. */
     public void write(Sink sink) {
-        sink.text(shape.table()).u32(shape.keyWords()).u32(shape.words()).u32(count);
+        sink.text(shape.table())
+                .u16(shape.keyWords())
+                .u16(shape.isSlim() ? 1 : 0)
+                .u32(shape.words())
+                .u32(count);
         sink.u64(firstSequence).u64(lastSequence).u64(digest);
     }
 
     /** Reads back what {@link #write} wrote. */
     public static SealedFileInfo read(Source source) {
-        Shape shape = new Shape(source.text(), source.u32(), source.u32());
+        String table = source.text();
+        int keyWords = source.u16();
+        boolean isSlim = source.u16() != 0;
+        Shape shape = new Shape(table, keyWords, source.u32(), isSlim);
         return new SealedFileInfo(shape, source.u32(), source.u64(), source.u64(), source.u64());
     }
 
-    /** Its file's name. */
+    /** Its file's name. The two layouts of the same rows have different ones, since backups go by names. */
     public String name() {
-        return shape.table() + "-" + digits(firstSequence) + "-" + digits(lastSequence) + ArchiveFiles.SUFFIX;
+        return shape.table() + "-" + digits(firstSequence) + "-" + digits(lastSequence)
+                + (shape.isSlim() ? "-slim" : "") + ArchiveFiles.SUFFIX;
     }
 
     /** The layout of the same file with only {@code left} of its rows. */

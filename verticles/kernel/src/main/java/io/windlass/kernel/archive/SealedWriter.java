@@ -100,7 +100,7 @@ public final class SealedWriter implements Closeable {
         }
         if (next < header.blocks()) {
             int count = blocks();
-            Arrays.fill(piece, (byte) 0);
+            Arrays.fill(piece, 0, count * Block.BYTES, (byte) 0);
             for (int i = 0; i < count; i++) {
                 write(i * Block.BYTES, next + i);
             }

@@ -12,7 +12,7 @@
  *
  *   block 0         the metadata, and the time range of the ids
  *   block 1 ..      the hashes of the keys, sorted, 511 in a block
- *   then            the rows in the same order, as many as fit in a block
+ *   then            the rows in the same order, as many as fit in a block; from format 5 on, ids are slim, see Shape
  *   then            if ids carry times: the hashes of the keys with another time or none
  *
  *   a block, 4,096 bytes, little-endian:
@@ -61,8 +61,8 @@
  *
  * <pre>
  *                                   on disk, beside the log     memory
- *   carries its time                60 to 68 bytes              none
- *   random, or text                 72 to 76 bytes              4 bytes of the page cache
+ *   carries its time                52 to 60 bytes              none
+ *   random, or text                 64 to 68 bytes              4 bytes of the page cache
  * </pre>
  *
  * <p>Rows that expire, as message ids do, leave their files by {@link

@@ -58,10 +58,10 @@ public final class Ageing {
         tables.values().forEach(table -> table.markEarly(nowNanos, slowRows));
     }
 
-    /** The rows for the next file to write. */
-    public Optional<RowsToSeal> due() {
+    /** The rows for the next file to write, in a layout that nodes of {@code format} read. */
+    public Optional<RowsToSeal> due(int format) {
         return tables.values().stream()
-                .map(AgeingTable::due)
+                .map(table -> table.due(format))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

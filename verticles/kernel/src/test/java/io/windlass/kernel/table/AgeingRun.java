@@ -6,6 +6,7 @@ import io.windlass.kernel.archive.Archive;
 import io.windlass.kernel.archive.RowsToSeal;
 import io.windlass.kernel.archive.SealedFileInfo;
 import io.windlass.kernel.archive.SealedWriter;
+import io.windlass.kernel.archive.Shape;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ final class AgeingRun {
     /** Writes the files that are due and evicts some rows. */
     void age() throws IOException {
         tables.ageing().mark(inFile);
-        Optional<RowsToSeal> due = tables.ageing().due();
+        Optional<RowsToSeal> due = tables.ageing().due(Shape.SLIM_FORMAT);
         if (due.isPresent()) {
             SealedWriter writer = archive.writer(due.get());
             while (writer.step()) {

@@ -175,7 +175,7 @@ public record Limits(
      * @param sealed the rows per archive file, at least 1; fewer when memory is short
      */
     public record Ids(long hot, int sealed) {
-        /** A minute of single requests at their full rate, and files of about 60 MB. */
+        /** A minute of single requests at their full rate, and files of about 50 MB. */
         public static final Ids DEFAULT = new Ids(1_000_000, 1_000_000);
     }
 

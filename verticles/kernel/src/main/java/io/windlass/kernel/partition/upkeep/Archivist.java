@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * Schedules the writing of archive files, the eviction of archived rows, and lookups in the
@@ -40,6 +41,7 @@ public final class Archivist {
     private final SpaceGuard room;
     private final Archive archive;
     private final Ageing ageing;
+    private final IntSupplier format;
     private final PartitionObserver observer;
     private Runnable whenMoved = () -> {};
     private Runnable whenEnded = () -> {};
@@ -67,12 +69,14 @@ public final class Archivist {
             SpaceGuard room,
             Archive archive,
             Ageing ageing,
+            IntSupplier format,
             PartitionObserver observer) {
         this.world = world;
         this.limits = limits;
         this.room = room;
         this.archive = archive;
         this.ageing = ageing;
+        this.format = format;
         this.observer = observer;
     }
 
@@ -141,7 +145,7 @@ public final class Archivist {
         if (filesDue == 0 || isSealing || isResting || isClosed) {
             return;
         }
-        Optional<RowsToSeal> due = ageing.due();
+        Optional<RowsToSeal> due = ageing.due(format.getAsInt());
         if (due.isPresent()) {
             isSealing = true;
             long since = world.clock().monotonicNanos();

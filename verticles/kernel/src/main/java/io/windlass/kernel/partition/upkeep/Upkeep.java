@@ -80,7 +80,8 @@ public final class Upkeep {
         this.room = new SpaceGuard(all, hosts, world.clock(), observer);
         String directory = reader.settings().directory();
         Archive archive = new Archive(world.disk(), directory, room::filterBytes);
-        this.archivist = new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
+        this.archivist = new Archivist(
+                world, limits.ids(), room, archive, tables.ageing(), () -> hosts.format(consensus, observer), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
         this.schedule = new SnapshotSchedule(world, limits, snapshots, room.peak, observer);
         this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);

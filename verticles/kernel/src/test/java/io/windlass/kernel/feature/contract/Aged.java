@@ -3,6 +3,7 @@ package io.windlass.kernel.feature.contract;
 import io.windlass.kernel.archive.Archive;
 import io.windlass.kernel.archive.RowsToSeal;
 import io.windlass.kernel.archive.SealedWriter;
+import io.windlass.kernel.archive.Shape;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.table.Ageing;
 import io.windlass.kernel.table.Naming;
@@ -30,14 +31,14 @@ public final class Aged {
     public void age() {
         ageing.mark(IN_FILE);
         try {
-            Optional<RowsToSeal> due = ageing.due();
+            Optional<RowsToSeal> due = ageing.due(Shape.SLIM_FORMAT);
             while (due.isPresent()) {
                 SealedWriter writer = archive.writer(due.get());
                 while (writer.step()) {
                     // Each step writes a part of the file.
                 }
                 ageing.sealed(writer.holding(), writer.filters());
-                due = ageing.due();
+                due = ageing.due(Shape.SLIM_FORMAT);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
