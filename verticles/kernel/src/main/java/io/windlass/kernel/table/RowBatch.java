@@ -1,5 +1,7 @@
 package io.windlass.kernel.table;
 
+import io.windlass.base.check.Invariant;
+
 /**
  * Finds the committed rows of many keys at once. Each step is a short loop over all keys, so that the processor
  * overlaps their cache misses. The result is valid until a committed row moves.
@@ -50,5 +52,11 @@ public final class RowBatch {
     /** A word of its row. A decision may use it only if no event changes it. */
     public long word(int i, int index) {
         return chunks.chunk(positions[i])[chunks.offset(positions[i]) + index];
+    }
+
+    /** Sets the words at {@code indexes} of a found row with a one-word key, for an event that has committed. */
+    public void update(int i, long key, int[] indexes, long[] values) {
+        Invariant.hold(word(i, 0) == key, "a row has moved since it was found");
+        committed.update(positions[i], indexes, values);
     }
 }

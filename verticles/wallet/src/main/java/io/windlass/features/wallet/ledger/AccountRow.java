@@ -81,30 +81,7 @@ public record AccountRow(
         return ++words[at + VERSION];
     }
 
-    /** A reusable {@link #post}. */
-    static final class Post implements RowChange {
-        private long posted;
-        private long sequence;
-        private long version;
-
-        Post of(long newPosted, long newSequence) {
-            posted = newPosted;
-            sequence = newSequence;
-            return this;
-        }
-
-        /** The version of the row that it has changed last. */
-        long version() {
-            return version;
-        }
-
-        @Override
-        public void apply(long[] words, int at) {
-            version = post(words, at, posted, sequence);
-        }
-    }
-
-    /** Like {@link Post}, but also sets the held amount. */
+    /** Like {@link #post}, but also sets the held amount. */
     static RowChange moving(long posted, long held, long sequence) {
         return (words, at) -> {
             words[at + POSTED] = posted;
@@ -114,7 +91,7 @@ public record AccountRow(
         };
     }
 
-    /** Like {@link Post}, but also sets the held and incoming amounts. */
+    /** Like {@link #post}, but also sets the held and incoming amounts. */
     static RowChange moving(Posting account, long sequence) {
         return (words, at) -> {
             words[at + POSTED] = account.posted();

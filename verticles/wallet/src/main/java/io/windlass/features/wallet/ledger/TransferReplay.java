@@ -13,6 +13,7 @@ import io.windlass.kernel.table.Rows;
 public final class TransferReplay {
     private static final int VERSION = 1;
     private static final int OTHER = -1;
+    private static final int[] POSTED_WORDS = {AccountRow.POSTED, AccountRow.VERSION, AccountRow.LAST_SEQUENCE};
 
     /** The rows have the names, so the texts of an event need not be hashed. */
     private static final AccountId UNREAD = new AccountId("", new Id128(0, 0));
@@ -20,6 +21,7 @@ public final class TransferReplay {
     private final Wallets state;
     private final TransferArrays transfers;
     private final RowBatch accounts;
+    private final long[] posted = new long[POSTED_WORDS.length];
 
     /** The place of each event among the transfers, or {@link #OTHER}. */
     private final int[] places = new int[TransferArrays.CAPACITY];
@@ -98,8 +100,17 @@ public final class TransferReplay {
         long sequence = events.sequence(from);
         int claimed = transfers.claimIds(first, first + end - from, sequence);
         for (int account = 2 * first; account < 2 * claimed; account++) {
-            state.post(transfers.handles[account], transfers.balances[account], sequence + account / 2 - first);
+            post(account, sequence + account / 2 - first);
         }
         return from + claimed - first;
+    }
+
+    private void post(int account, long sequence) {
+        long version = accounts.word(account, AccountRow.VERSION) + 1;
+        posted[0] = transfers.balances[account];
+        posted[1] = version;
+        posted[2] = sequence;
+        accounts.update(account, transfers.handles[account], POSTED_WORDS, posted);
+        state.link(transfers.handles[account], version, sequence);
     }
 }
