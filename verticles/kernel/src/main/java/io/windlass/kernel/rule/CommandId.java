@@ -16,7 +16,6 @@ import java.util.UUID;
  */
 public record CommandId(Id128 value, String text) {
     private static final int UUID_CHARS = 36;
-    private static final int MIDDLE = 18;
     private static final byte[] DIGITS = digits();
     private static final long MILLIS_AHEAD_MAX = 24 * 60 * 60 * 1_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -36,21 +35,25 @@ public record CommandId(Id128 value, String text) {
         if (words.length() != UUID_CHARS) {
             return Optional.empty();
         }
-        long high = 0;
-        long low = 0;
-        int wrong = 0;
-        for (int i = 0; i < UUID_CHARS; i++) {
+        long first = hex(words, 0, 8);
+        long second = hex(words, 9, 13) << 16 | hex(words, 14, 18);
+        long third = hex(words, 19, 23) << 16 | hex(words, 24, 28);
+        long fourth = hex(words, 28, 36);
+        boolean hasDashes =
+                words.charAt(8) == '-' && words.charAt(13) == '-' && words.charAt(18) == '-' && words.charAt(23) == '-';
+        return hasDashes && (first | second | third | fourth) >= 0
+                ? Optional.of(of(new Id128(first << 32 | second, third << 32 | fourth)))
+                : Optional.empty();
+    }
+
+    /** The value of up to eight hex digits; negative if one of the characters is none. */
+    private static long hex(CharSequence words, int from, int to) {
+        long value = 0;
+        for (int i = from; i < to; i++) {
             char c = words.charAt(i);
-            if (i == 8 || i == 13 || i == 18 || i == 23) {
-                wrong |= c ^ '-';
-            } else {
-                int digit = c < DIGITS.length ? DIGITS[c] : -1;
-                wrong |= digit >> 4;
-                high = i < MIDDLE ? high << 4 | digit : high;
-                low = i < MIDDLE ? low : low << 4 | digit;
-            }
+            value = value << 4 | (c < DIGITS.length ? DIGITS[c] : -1);
         }
-        return wrong == 0 ? Optional.of(of(new Id128(high, low))) : Optional.empty();
+        return value;
     }
 
     /** An id by value, as in a packed command. */
