@@ -21,7 +21,9 @@ class AccountRowTest {
         WalletAccount before = anyAccount(version);
         WalletAccount after = before.after(before.standing().nextPosted(-77), 4_711);
 
-        assertEquals(after.row(), changed(AccountRow.ROWS, before.row(), new AccountRow.Post().of(-77, 4_711)));
+        assertEquals(
+                after.row(),
+                changed(AccountRow.ROWS, before.row(), (words, at) -> AccountRow.post(words, at, -77, 4_711)));
         RowChange linking = AccountDetail.linking(Skips.levels(version + 1), 4_711);
         assertEquals(after.detail(), changed(AccountDetail.ROWS, before.detail(), linking));
     }
