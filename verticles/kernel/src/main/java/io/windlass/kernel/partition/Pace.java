@@ -47,7 +47,8 @@ final class Pace extends DelegatingListener {
     /** Resumes after writing an archive file has succeeded or failed, or after a wait for cuts. */
     private void goOn() {
         partition.tick();
-        while (!waiting.isEmpty() && upkeep.hasRoom(fetching::leaveAll)) {
+        // An action that waits again at once has to wait for the next attempt.
+        for (int left = waiting.size(); left > 0 && !waiting.isEmpty() && upkeep.hasRoom(fetching::leaveAll); left--) {
             waiting.remove().run();
         }
     }
