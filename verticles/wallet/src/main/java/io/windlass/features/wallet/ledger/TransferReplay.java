@@ -8,7 +8,7 @@ import io.windlass.kernel.table.Rows;
 
 /**
  * Applies logged transfers on a follower and in a replay, in the same stages as {@link StagedTransfers}. The events
- * have the new balances, so no rule runs.
+ * have the new balances, so no rule runs. Only a split moves the rows of accounts, and its event has its own frame.
  */
 public final class TransferReplay {
     private static final int VERSION = 1;
