@@ -7,9 +7,9 @@ import java.util.Locale;
 /** The cost of each operation, and the percentage by which it may rise. A gain lowers its value here. */
 enum Cost {
     // Bytes that all threads of a default node allocate for one operation.
-    BINARY_TRANSFER_ALLOCATED(450, 15),
-    JSON_TRANSFER_ALLOCATED(1_610, 15),
-    DESCRIBED_TRANSFER_ALLOCATED(2_980, 15),
+    BINARY_TRANSFER_ALLOCATED(410, 15),
+    JSON_TRANSFER_ALLOCATED(1_200, 15),
+    DESCRIBED_TRANSFER_ALLOCATED(2_600, 15),
     SINGLE_TRANSFER_ALLOCATED(16_500, 15),
     ZINCRBY_ALLOCATED(3_220, 15),
     STREAMED_EVENT_ALLOCATED(790, 15),
