@@ -30,8 +30,7 @@ class SnapshotReserveTest {
 
         assertEquals(List.of(), disk.list(SNAPSHOTS));
         assertInstanceOf(
-                Answer.Accepted.class,
-                machine.transfer("t", "bank", "a7999").answer());
+                Answer.Accepted.class, machine.transfer("t", "bank", "a7999").answer());
     }
 
     @Test
