@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the process of a node has used.
+ * The processor time and disk writes of a node's process.
  *
  * @param seconds its processor time
  * @param diskBytes the bytes that it has written to disks

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What the nodes of a target have used; none if one is not on this machine. */
+/** The costs of the nodes of a target; none if one is not on this machine. */
 public record NodeCosts(List<NodeCost> nodes) {
     static final int WARM_PERCENT = 5;
 

@@ -33,7 +33,7 @@ public final class Archivist {
     /** The rows that leave at a time while memory is tight: one command can add a thousand. */
     private static final int TIGHT_ROWS = 4_096;
 
-    /** So many early files of ids hold as much as a full one. Smaller ones would keep the index merging. */
+    /** The size of a full file of ids, in early files. Smaller ones would keep the index merging. */
     private static final int EARLY_FILES = 12;
 
     private final PartitionPorts world;
