@@ -2,7 +2,6 @@ package io.windlass.kernel.archive;
 
 import io.windlass.kernel.ports.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +43,8 @@ final class ArchivedTable {
     private final IndexLevels timed;
     private final IndexLevels others;
 
-    /** Buffers are reused, because the JVM frees direct memory only when it collects the old generation. */
-    private final List<ByteBuffer> spare = new ArrayList<>();
+    /** The pieces of filters are reused, because the garbage collector would copy new ones in a pause. */
+    private final List<long[]> spare = new ArrayList<>();
 
     /** The runs that the partition's loop may probe until it receives {@link #published}. */
     private List<IndexRun> inUse = List.of();
@@ -318,13 +317,13 @@ final class ArchivedTable {
         return new BlockedFilter(Math.max(keys, Math.min(wanted, BlockedFilter.keys(budget / FILTERS))));
     }
 
-    private ByteBuffer allocate(int bytes) {
+    private long[] allocate(int words) {
         for (int i = spare.size() - 1; i >= 0; i--) {
-            if (spare.get(i).capacity() == bytes) {
+            if (spare.get(i).length == words) {
                 return BlockedFilter.cleared(spare.remove(i));
             }
         }
-        return ByteBuffer.allocateDirect(bytes);
+        return new long[words];
     }
 
     private long memoryBytes() {
@@ -332,7 +331,9 @@ final class ArchivedTable {
         return Stream.concat(filling, retired.stream())
                         .mapToLong(BlockedFilter::bytes)
                         .sum()
-                + spare.stream().mapToLong(ByteBuffer::capacity).sum();
+                + spare.stream()
+                        .mapToLong(piece -> (long) piece.length * Long.BYTES)
+                        .sum();
     }
 
     private IndexLevels levels(IndexRun run) {

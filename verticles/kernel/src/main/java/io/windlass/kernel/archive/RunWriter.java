@@ -21,9 +21,8 @@ final class RunWriter implements Closeable {
     private final RunInputs inputs;
     private final BlockedFilter filter;
 
-    /** Direct like all filters, so that the code of a probe sees one kind of buffer. */
-    private final ByteBuffer piece;
-
+    private final long[] piece;
+    private final ByteBuffer pieceBytes;
     private final ByteBuffer block = ByteBuffer.allocate(Block.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private IndexRun run;
     private DiskDraft filterDraft;
@@ -44,8 +43,9 @@ final class RunWriter implements Closeable {
         this.inputs = inputs;
         this.filter = planned.filter();
         this.run = planned.stored(files.newId(planned), planned.keys(), filter);
-        this.piece = ByteBuffer.allocateDirect(planned.hasEntries() ? filter.pieceBytes() : 0);
-        filter.makePiece(bytes -> BlockedFilter.cleared(piece));
+        this.piece = new long[planned.hasEntries() ? filter.pieceBytes() / Long.BYTES : 0];
+        this.pieceBytes = ByteBuffer.allocate(filter.pieceBytes());
+        filter.makePiece(words -> BlockedFilter.cleared(piece));
     }
 
     /** The run, which can be searched after the last step. */
@@ -100,8 +100,8 @@ final class RunWriter implements Closeable {
         } else if (pieces % CHECKED_PIECES == 0) {
             files.requireRoom(filter.bytes());
         }
-        filterDraft.append(filter.seal(pieces++, run.id()));
-        filter.makePiece(bytes -> BlockedFilter.cleared(piece));
+        filterDraft.append(filter.seal(pieces++, run.id(), pieceBytes));
+        filter.makePiece(words -> BlockedFilter.cleared(piece));
         fileBytes += filter.pieceBytes();
         if (fileBytes == filter.fileBytes(filterFiles)) {
             files.install(filterDraft, path);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Hashes;
-import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 class FiltersTest {
@@ -41,9 +40,9 @@ class FiltersTest {
 
         BlockedFilter filter = new BlockedFilter(KEYS);
         for (int piece = 0; piece < PIECES; piece++) {
-            assertTrue(filter.makePiece(ByteBuffer::allocate));
+            assertTrue(filter.makePiece(long[]::new));
         }
-        assertFalse(filter.makePiece(ByteBuffer::allocate));
+        assertFalse(filter.makePiece(long[]::new));
         for (long key = 0; key < KEYS; key++) {
             filter.add(Hashes.mix(key));
         }
