@@ -23,6 +23,9 @@ final class ArchivedTable {
     /** The files of a run in memory. A start reads their hashes, and a lookup may search them all. */
     static final int RECENT_FILES = 16;
 
+    /** A false positive stalls a batch while all these files are searched. A larger filter has far fewer. */
+    private static final int SPARE_FILES = 4;
+
     /** A table with smaller files grows slowly, so it can afford to probe filters on disk. */
     private static final int LARGE_FILE_ROWS = 1 << 16;
 
@@ -313,7 +316,7 @@ final class ArchivedTable {
     private BlockedFilter newFilter(int keys, int rows) {
         long small = Math.max(SMALL_BUDGET_BYTES, sealed.rows() / ROWS_FOR_BYTE);
         long budget = Math.min(filterBytes.getAsLong(), hasLargeFiles ? Long.MAX_VALUE : small);
-        long wanted = Math.max((long) keys * RECENT_FILES, rows / RECENT_FILES);
+        long wanted = Math.max((long) keys * (RECENT_FILES + (hasLargeFiles ? SPARE_FILES : 0)), rows / RECENT_FILES);
         return new BlockedFilter(Math.max(keys, Math.min(wanted, BlockedFilter.keys(budget / FILTERS))));
     }
 
