@@ -1,5 +1,7 @@
 package io.windlass.perf.bench.load;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.vertx.core.Future;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.client.Account;
@@ -10,6 +12,7 @@ import io.windlass.edge.client.Client;
  * client batches.
  */
 public final class BinaryLoad extends Clients {
+    private static final int RESOLVED_TOGETHER = 20_000;
     private static final long SMALL = 1;
     private static final long TOO_MUCH = 10_000_000_000L;
 
@@ -36,10 +39,21 @@ public final class BinaryLoad extends Clients {
                 connections,
                 inFlight,
                 client -> names.resolved.isEmpty()
-                        ? client.accounts(names.customers()).onSuccess(all -> names.resolved = all)
+                        ? resolve(client, names.customers()).onSuccess(all -> names.resolved = all)
                         : Future.succeededFuture());
         this.accounts = names.resolved.toArray(new Account[0]);
         this.handles = names.resolved.stream().mapToLong(Account::handle).toArray();
+    }
+
+    /** Asks in pieces, since each call has one deadline. */
+    private static Future<List<Account>> resolve(Client client, List<String> ids) {
+        List<Account> found = new ArrayList<>();
+        Future<?> asked = Future.succeededFuture();
+        for (int from = 0; from < ids.size(); from += RESOLVED_TOGETHER) {
+            List<String> piece = ids.subList(from, Math.min(ids.size(), from + RESOLVED_TOGETHER));
+            asked = asked.compose(before -> client.accounts(piece).map(found::addAll));
+        }
+        return asked.map(found);
     }
 
     @Override
