@@ -35,6 +35,7 @@ final class WatchersCommand implements Runnable {
     private static final int BATCH = 64;
     private static final int CONNECTIONS = 16;
     private static final int WARM_UPS_MAX = 4;
+    private static final List<Integer> RAMP = List.of(8, 4, 2);
 
     @Mixin
     private TargetOption target;
@@ -77,6 +78,10 @@ final class WatchersCommand implements Runnable {
                 Watchers watchers = new Watchers(new InetSocketAddress(
                         subject.address().host(), subject.address().port()))) {
             List<AtomicLong> seen = connect(watchers, funded.accounts());
+            // Streams that a cold node leaves behind would read the log for the whole run.
+            for (int divisor : RAMP) {
+                load(subject, line, Math.max(1, rate / divisor), (warmup + 1) / 2);
+            }
             boolean isWarm = false;
             for (int i = 0; i < WARM_UPS_MAX && !isWarm; i++) {
                 boolean isTwinWarm = turn(twin, twinLine, warmup, figures, "warmup_alone");
@@ -112,16 +117,20 @@ final class WatchersCommand implements Runnable {
 
     /** Measures after a first second; returns whether the node was warm. */
     private boolean turn(Subject node, BinaryLoad line, int measuredSeconds, Figures figures, String name) {
-        LoadOptions options = new LoadOptions();
-        options.rate = Integer.toString(rate);
-        options.warmup = 1;
-        options.seconds = measuredSeconds;
-        Stretch stretch = Stretch.run(line, options, BATCH, node);
+        Stretch stretch = load(node, line, rate, measuredSeconds);
         Tally tally = stretch.tally();
         figures.number(name + "_per_s", tally.accepted() / measuredSeconds)
                 .micros(name + "_p50_us", tally.latencies(), 50)
                 .micros(name + "_p99_us", tally.latencies(), 99)
                 .number(name + "_compilers_percent", stretch.costs().compilersPercent());
         return stretch.costs().isWarm();
+    }
+
+    private static Stretch load(Subject node, BinaryLoad line, int perSecond, int measuredSeconds) {
+        LoadOptions options = new LoadOptions();
+        options.rate = Integer.toString(perSecond);
+        options.warmup = 1;
+        options.seconds = measuredSeconds;
+        return Stretch.run(line, options, BATCH, node);
     }
 }
