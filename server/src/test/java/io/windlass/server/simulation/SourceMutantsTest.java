@@ -45,7 +45,7 @@ public class SourceMutantsTest {
             new Planted(
                     "a dropped row stays in the index",
                     new SourceMutant(APPENDED, "row = chunks.count() - 1;", "row = chunks.count() - 2;")
-                            .tryingFirst(50),
+                            .tryingFirst(43),
                     "without a fault"),
             new Planted(
                     "an id stays decided though its frame was void",
@@ -102,10 +102,7 @@ public class SourceMutantsTest {
                     ""),
             new Planted(
                     "a frame takes more than fits into it",
-                    new SourceMutant(
-                            KERNEL + "partition/FrameBuilder.java",
-                            "events.forEach(this::write);\n" + "        if (sink.length() > bytesMax) {",
-                            "events.forEach(this::write);\n" + "        if (count < 0) {"),
+                    new SourceMutant(KERNEL + "partition/FrameBuilder.java", "Math.min(room(), fitting)", "room()"),
                     "a frame is larger than the limit"),
             new Planted(
                     "the digest keeps rows that were removed",

@@ -110,7 +110,12 @@ class PackedModelProperties {
         }
         int from = random.nextInt(2) * random.nextInt(NAMES.size());
         int to = (from + 1 + random.nextInt(NAMES.size() - 1)) % NAMES.size();
-        long amount = random.nextInt(9) == 0 ? Long.MAX_VALUE / 3 : 1 + random.nextInt(900);
+        long balance = decided.purses().get(NAMES.get(from)).balance().longValueExact();
+        long amount = switch (random.nextInt(9)) {
+            case 0 -> Long.MAX_VALUE / 3;
+            case 1, 2 -> Math.max(1, balance + random.nextInt(2));
+            default -> 1 + random.nextInt(900);
+        };
         Order order = new Order(orders.size(), NAMES.get(from), NAMES.get(to), amount, usd());
         orders.add(order);
         return order;
