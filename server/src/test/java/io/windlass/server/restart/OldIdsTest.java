@@ -136,6 +136,29 @@ class OldIdsTest {
     }
 
     @Test
+    void aDamagedFilterIsRebuiltWithoutNewIds() throws IOException {
+        worked();
+        disk.kill();
+        disk.restart();
+        filters().forEach(name -> disk.flip(ARCHIVE + "/" + name, 9, 1));
+        Machine machine = new Machine(disk, AGEING).boot();
+        machine.time().settle();
+        List<String> damaged = filters();
+
+        assertAllAreRecalled(machine);
+        machine.time().settle();
+
+        assertFalse(damaged.containsAll(filters()), "no filter is new");
+        assertAllAreRecalled(machine);
+    }
+
+    private List<String> filters() throws IOException {
+        return disk.list(ARCHIVE).stream()
+                .filter(name -> name.endsWith("-0.filter"))
+                .toList();
+    }
+
+    @Test
     void aFullDiskLeavesIdsInMemoryUntilThereIsSpace() throws IOException {
         Machine machine = new Machine(disk, AGEING).boot();
         prepare(machine);

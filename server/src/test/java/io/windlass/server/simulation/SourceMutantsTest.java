@@ -102,7 +102,8 @@ public class SourceMutantsTest {
                     ""),
             new Planted(
                     "a frame takes more than fits into it",
-                    new SourceMutant(KERNEL + "partition/FrameBuilder.java", "Math.min(room(), fitting)", "room()"),
+                    new SourceMutant(KERNEL + "partition/FrameBuilder.java", "Math.min(room(), fitting)", "room()")
+                            .tryingFirst(85),
                     "a frame is larger than the limit"),
             new Planted(
                     "the digest keeps rows that were removed",

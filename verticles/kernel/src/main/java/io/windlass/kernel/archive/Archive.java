@@ -73,6 +73,11 @@ public final class Archive implements Closeable {
         return hasMerged;
     }
 
+    /** Whether a part of an index is damaged or mostly expired, which {@link #merge} mends. */
+    public boolean needsRebuild() {
+        return tables.values().stream().anyMatch(ArchivedTable::needsRebuild);
+    }
+
     /** The number of filters that new ids probe only because merges are behind. */
     public int backlog() {
         return tables.values().stream().mapToInt(ArchivedTable::backlog).sum();

@@ -191,6 +191,10 @@ final class ArchivedTable {
         save();
     }
 
+    boolean needsRebuild() {
+        return runs().anyMatch(run -> run.isStored() && run.needsRebuild());
+    }
+
     int backlog() {
         return timed.backlog() + others.backlog();
     }

@@ -51,8 +51,10 @@ public final class Archivist {
     private boolean isClosed;
     private Optional<WaitingCut> waiting = Optional.empty();
 
-    /** Used on the reader's loop only. */
+    /** Both are used on the reader's loop only. */
     private boolean isMerging;
+
+    private boolean hasMergeFailed;
 
     /** A cut that is read once the archive has so many {@code files}. */
     private record WaitingCut(Cut cut, int files, Runnable reader) {}
@@ -246,6 +248,9 @@ public final class Archivist {
                     unreadable.put(doubt, e);
                 }
             }
+            if (archive.needsRebuild()) {
+                merge();
+            }
             world.partitionLoop().execute(() -> receiver.found(rows, unreadable));
         } catch (RuntimeException e) {
             world.partitionLoop().execute(() -> onError.accept(e));
@@ -268,7 +273,12 @@ public final class Archivist {
         Filters filters = writer.filters();
         long nanos = world.clock().monotonicNanos() - since;
         world.partitionLoop().execute(() -> written(holding, filters, nanos));
-        if (!isMerging) {
+        hasMergeFailed = false;
+        merge();
+    }
+
+    private void merge() {
+        if (!isMerging && !hasMergeFailed) {
             isMerging = true;
             new SteppedWork(world, archive::merge, archive::backlog, () -> isMerging = false, this::notMerged).begin();
         }
@@ -277,6 +287,7 @@ public final class Archivist {
     /** The merge is tried again after the next file. */
     private void notMerged(Exception why) {
         isMerging = false;
+        hasMergeFailed = true;
         world.partitionLoop().execute(() -> observer.sealingFailed(why));
     }
 
