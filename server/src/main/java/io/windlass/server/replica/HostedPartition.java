@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.placement.ClusterView;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -27,6 +28,7 @@ public final class HostedPartition {
     private final PartitionSettings settings;
 
     private final ReplicaLag lag = new ReplicaLag();
+    private final LeadLoad load = new LeadLoad();
     private volatile boolean hasEnded;
 
     /** Creates a replica of {@code partition} without deploying it. */
@@ -123,19 +125,17 @@ public final class HostedPartition {
         return out.future();
     }
 
-    /**
-     * Call once a second: measures replica lag and hands leadership to the preferred node.
-     *
-     * @param preferred the node that the placement names, if there is one
-     */
-    void share(Optional<String> preferred) {
-        preferred.ifPresent(preference::prefer);
+    /** Call once a second: measures replica lag and hands leadership to the preferred node. */
+    void share(ClusterView view) {
         watch.look();
         settings.raft().placement().damaged(watch.isDamaged());
+        settings.raft().placement().busy(load.look(watch.standing().isLeading(), watch.loopShare()));
         if (watch.standing().role() != ReplicaStatus.Role.RECOVERING && partition.isLocal()) {
             lag.measure(partition);
         }
-        preference.look(watch.standing()).ifPresent(node -> partition.handOver(Optional.of(node)));
+        preference
+                .look(watch.standing(), view, watch.clusterFormat())
+                .ifPresent(node -> partition.handOver(Optional.of(node)));
     }
 
     /** Ends a replica that has moved away; completes when none of its threads touches a file. */

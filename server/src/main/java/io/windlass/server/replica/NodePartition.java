@@ -247,8 +247,7 @@ public final class NodePartition {
     public void share() {
         replica.filter(own -> own.watch().damage().isPresent() && view.worksWithout(number, node))
                 .ifPresent(HostedPartition::stopIfDamaged);
-        replica.ifPresent(own -> own.share(
-                view.placement().of(number).map(place -> place.target().get(0))));
+        replica.ifPresent(own -> own.share(view));
     }
 
     /**

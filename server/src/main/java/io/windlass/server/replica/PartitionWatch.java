@@ -171,6 +171,10 @@ public final class PartitionWatch extends FileNews {
         meters.utilization().measure();
     }
 
+    double loopShare() {
+        return meters.utilization().loopShare();
+    }
+
     /** Registers the replica lag gauge. */
     void show(ReplicaLag lag) {
         meters.watchLag(lag);

@@ -1,13 +1,15 @@
 package io.windlass.server.replica;
 
+import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.placement.SharedLead;
+import io.windlass.server.config.GroupKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Balances leadership. The placement names the preferred node; without one, partitions go to the
- * nodes round-robin, in name order. Another leader hands over once the preferred node has been
- * reachable for 5 s.
+ * Hands the lead to the node that {@link SharedLead} names, once that has been reachable for 5 s. Partitions of money
+ * share a leader, which saves a transfer between them the network.
  *
  * <p>If the preferred node gave up leadership while running, for example at an operator's request,
  * the wait is 300 s. Used on one event loop.
@@ -19,8 +21,13 @@ public final class PreferredLeader {
     /** The number of checks to wait after the preferred node gave up leadership while running. */
     static final int PEACE_LOOKS = 300;
 
+    /** A node of an earlier format would hand a shared lead back. */
+    private static final int SHARING_FORMAT = 5;
+
+    private final int partition;
+    private final List<String> nodes;
     private final String self;
-    private String preferred;
+    private String preferred = "";
     private final Predicate<String> isReachable;
     private int patience = STEADY_LOOKS;
     private int looks;
@@ -33,12 +40,12 @@ public final class PreferredLeader {
      */
     public PreferredLeader(int partition, String self, List<String> nodes, Predicate<String> isReachable) {
         this.self = self;
-        this.preferred = nodes.stream().sorted().toList().get((partition - 1) % nodes.size());
+        this.partition = partition;
+        this.nodes = nodes;
         this.isReachable = isReachable;
     }
 
-    /** Follows the placement. */
-    void prefer(String node) {
+    private void prefer(String node) {
         if (!node.equals(preferred)) {
             preferred = node;
             patience = STEADY_LOOKS;
@@ -47,11 +54,15 @@ public final class PreferredLeader {
     }
 
     /** Call once a second; returns the node to hand leadership to, if that is due. */
-    Optional<String> look(ReplicaStatus standing) {
+    Optional<String> look(ReplicaStatus standing, ClusterView view, int format) {
+        SharedLead lead = new SharedLead(view, nodes);
+        boolean mayShare = GroupKind.having(partition) == GroupKind.MONEY && format >= SHARING_FORMAT;
+        int followed = mayShare ? lead.followed(partition) : partition;
+        prefer(lead.home(followed));
         if (preferred.equals(self)) {
             return Optional.empty();
         }
-        if (!isReachable.test(preferred)) {
+        if (!isReachable.test(preferred) || (followed != partition && !lead.isAtHome(followed))) {
             patience = STEADY_LOOKS;
             looks = 0;
         } else if (standing.isLeading()) {

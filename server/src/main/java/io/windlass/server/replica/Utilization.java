@@ -37,4 +37,8 @@ final class Utilization {
             measuredNanos = now;
         });
     }
+
+    double loopShare() {
+        return busy;
+    }
 }

@@ -4,6 +4,7 @@ import static io.windlass.server.replica.PreferredLeader.PEACE_LOOKS;
 import static io.windlass.server.replica.PreferredLeader.STEADY_LOOKS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.kernel.placement.ClusterView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ class PreferredLeaderTest {
     private final PreferredLeader first = of(1);
 
     @Test
-    void nodesTakeTurnsInTheOrderOfTheirNames() {
+    void inFormat4NodesTakeTurnsInTheOrderOfTheirNames() {
         List<Integer> given = IntStream.rangeClosed(1, 6)
                 .filter(number -> looks(of(number)) > 0)
                 .boxed()
@@ -38,18 +39,41 @@ class PreferredLeaderTest {
 
     @Test
     void aNodeThatGaveItAwayIsLeftInPeace() {
-        first.look(START.following(Optional.of("a")));
-        first.look(START.following(Optional.empty()));
+        first.look(START.following(Optional.of("a")), ClusterView.EMPTY, 4);
+        first.look(START.following(Optional.empty()), ClusterView.EMPTY, 4);
         assertEquals(PEACE_LOOKS, looks(first));
     }
 
     @Test
     void aNodeThatDiedAsLeaderGetsItBackSoon() {
-        first.look(START.following(Optional.of("a")));
+        first.look(START.following(Optional.of("a")), ClusterView.EMPTY, 4);
         there.remove("a");
-        first.look(LEADS);
+        first.look(LEADS, ClusterView.EMPTY, 4);
         there.add("a");
         assertEquals(STEADY_LOOKS, looks(first));
+    }
+
+    @Test
+    void moneyDoesNotFollowANodeThatLacksTheLeadOfTheLowestPartition() {
+        PreferredLeader third = of(3);
+        for (int look = 0; look < PEACE_LOOKS; look++) {
+            assertEquals(Optional.empty(), third.look(LEADS, ClusterView.EMPTY, 5));
+        }
+    }
+
+    @Test
+    void aLeaderStaysBusyUntilItsLoopHasLongBeenCalm() {
+        LeadLoad load = new LeadLoad();
+        assertEquals(0, busyLooks(load, false, 1), "a follower that catches up");
+        assertEquals(1_001 - LeadLoad.BUSY_LOOKS, busyLooks(load, true, 0.9));
+        assertEquals(1_000, busyLooks(load, true, 0.3), "the same load on three nodes");
+        assertEquals(LeadLoad.CALM_LOOKS - 1, busyLooks(load, true, 0.1));
+    }
+
+    private static long busyLooks(LeadLoad load, boolean isLeading, double share) {
+        return IntStream.range(0, 1_000)
+                .filter(look -> load.look(isLeading, share))
+                .count();
     }
 
     private PreferredLeader of(int partition) {
@@ -59,7 +83,7 @@ class PreferredLeaderTest {
     /** The number of looks until a leader hands over, 0 if it does not. */
     private static int looks(PreferredLeader preference) {
         return IntStream.rangeClosed(1, PEACE_LOOKS)
-                .filter(look -> preference.look(LEADS).isPresent())
+                .filter(look -> preference.look(LEADS, ClusterView.EMPTY, 4).isPresent())
                 .findFirst()
                 .orElse(0);
     }

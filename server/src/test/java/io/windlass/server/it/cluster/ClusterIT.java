@@ -83,19 +83,16 @@ class ClusterIT {
     }
 
     @Test
-    void eachNodeLeadsItsShare() throws Exception {
+    void oneNodeLeadsAllMoneyAlsoAfterItsRestart() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.set("WINDLASS_GROUPS_MONEY_PARTITIONS", "3");
             cluster.tolerateStalls();
             cluster.run("start");
-            for (int node : List.of(2, 3)) {
-                // given a node that comes back when others lead its share
-                cluster.run("kill", Integer.toString(node));
-                Await.until(() -> leaders(cluster), leaders -> !leaders.contains(node));
-                cluster.run("restart", Integer.toString(node));
-                // then it has it again soon, and the others have theirs
-                Await.until(() -> leaders(cluster), NODES::equals);
-            }
+            Await.until(() -> leaders(cluster), List.of(1, 1, 1)::equals);
+            cluster.run("kill", "1");
+            Await.until(() -> leaders(cluster), leaders -> !leaders.contains(1));
+            cluster.run("restart", "1");
+            Await.until(() -> leaders(cluster), List.of(1, 1, 1)::equals);
         }
     }
 
@@ -123,9 +120,9 @@ class ClusterIT {
         }
     }
 
-    /** The leader of each partition, as the first node knows it. */
+    /** The leader of each partition, as the second node knows it. */
     private static List<Integer> leaders(Cluster cluster) {
-        return List.of(cluster.leader(1, 1), cluster.leader(1, 2), cluster.leader(1, 3));
+        return List.of(cluster.leader(2, 1), cluster.leader(2, 2), cluster.leader(2, 3));
     }
 
     /** The terms that the nodes think partition 1 is in. */

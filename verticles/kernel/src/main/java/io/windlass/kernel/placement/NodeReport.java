@@ -21,6 +21,7 @@ import java.util.TreeSet;
  * @param filling those of them whose files outside the log it still copies
  * @param leads the partitions that it leads
  * @param sick the held partitions whose groups cannot count on its replica; 0.3.0 reports none
+ * @param busy the partitions whose lead has filled their event loop; 0.4.0 reports none
  */
 public record NodeReport(
         PlacementSettings settings,
@@ -30,7 +31,8 @@ public record NodeReport(
         SortedSet<Integer> held,
         SortedSet<Integer> filling,
         SortedMap<Integer, Lead> leads,
-        SortedSet<Integer> sick) {
+        SortedSet<Integer> sick,
+        SortedSet<Integer> busy) {
     /** Whether it has a partition other than the placement's own. */
     boolean hasData() {
         return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
@@ -62,6 +64,8 @@ public record NodeReport(
         });
         sink.u16(sick.size());
         sick.forEach(sink::u16);
+        sink.u16(busy.size());
+        busy.forEach(sink::u16);
     }
 
     static NodeReport read(Source source) {
@@ -82,6 +86,7 @@ public record NodeReport(
                 new TreeSet<>(numbers(source)),
                 new TreeSet<>(numbers(source)),
                 new TreeMap<>(),
+                new TreeSet<>(),
                 new TreeSet<>());
 
         for (int left = source.u16(); left > 0; left--) {
@@ -94,6 +99,9 @@ public record NodeReport(
         }
         if (source.remaining() > 0) {
             read.sick.addAll(numbers(source));
+        }
+        if (source.remaining() > 0) {
+            read.busy.addAll(numbers(source));
         }
         return read;
     }

@@ -222,6 +222,8 @@ public final class PlacementAgent {
         SortedSet<Integer> sick = new TreeSet<>(held);
         sick.removeIf(partition ->
                 seats.containsKey(partition) && seats.get(partition).isSound());
+        SortedSet<Integer> busy = new TreeSet<>(seats.keySet());
+        busy.removeIf(partition -> !seats.get(partition).isBusy());
         return new NodeReport(
                 settings.connectedTo(host.nodes()),
                 host.format(),
@@ -230,7 +232,8 @@ public final class PlacementAgent {
                 new TreeSet<>(held),
                 filling,
                 leads,
-                sick);
+                sick,
+                busy);
     }
 
     private void startReplicas() {

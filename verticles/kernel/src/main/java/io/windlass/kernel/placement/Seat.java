@@ -15,6 +15,7 @@ final class Seat implements ReplicaPlacement {
     private final Runnable onLeader;
     private volatile long soundUntilNanos;
     private volatile boolean isDamaged;
+    private volatile boolean isBusy;
     private volatile Optional<Wanted> wanted = Optional.empty();
     private volatile Optional<Lead> lead = Optional.empty();
 
@@ -54,6 +55,15 @@ final class Seat implements ReplicaPlacement {
     @Override
     public boolean isDamaged() {
         return isDamaged;
+    }
+
+    @Override
+    public void busy(boolean isSo) {
+        isBusy = isSo;
+    }
+
+    boolean isBusy() {
+        return isBusy;
     }
 
     boolean isSound() {

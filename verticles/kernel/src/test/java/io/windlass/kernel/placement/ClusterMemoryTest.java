@@ -186,6 +186,7 @@ class ClusterMemoryTest {
                         new TreeSet<>(sizes.keySet()),
                         new TreeSet<>(),
                         new TreeMap<>(),
+                        new TreeSet<>(),
                         new TreeSet<>()));
     }
 

@@ -24,6 +24,9 @@ public interface ReplicaPlacement {
     /** Reports whether the replica runs with a file that is known to be damaged. Any thread. */
     default void damaged(boolean isSo) {}
 
+    /** Reports whether the lead of the replica has filled its event loop. Any thread. */
+    default void busy(boolean isSo) {}
+
     default boolean isDamaged() {
         return false;
     }
