@@ -229,7 +229,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
-          description: "Double the partitions of its group with windlass cluster split, add nodes, and rebalance."
+          description: "Add disk, or add nodes and spread requests over them. Split money or live only if windlass cluster split --dry-run says that it helps: a split cannot be undone."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2

@@ -138,13 +138,27 @@ public final class ClusterVerbs extends Subcommand {
         print(
                 answer,
                 group + (options.isDryRun ? " would get" : " gets") + " the partitions "
-                        + answer.getJsonArray("partitions").stream()
-                                .map(Object::toString)
-                                .collect(Collectors.joining(", ")));
+                        + joined(answer, "partitions", "") + price(answer));
         terminal().out().flush();
         while (!options.isDryRun && !options.isDetached && !hasSplit(node, group, count)) {
             Thread.sleep(POLL_MILLIS);
         }
+    }
+
+    private static String price(JsonObject plan) {
+        if (!plan.containsKey("helps")) {
+            return "";
+        }
+        String crossing = plan.containsKey("crossing_percent")
+                ? "\nrecent transfers that would cross: " + plan.getValue("crossing_percent") + "%"
+                : "";
+        return "\ntheir shares of the rows: " + joined(plan, "rows_percent", "%") + crossing
+                + (plan.getBoolean("helps") ? "\nthe split helps: " : "\nthe split does not help: ")
+                + plan.getString("reason");
+    }
+
+    private static String joined(JsonObject answer, String list, String unit) {
+        return answer.getJsonArray(list).stream().map(item -> item + unit).collect(Collectors.joining(", "));
     }
 
     private static boolean hasSplit(NodeApi node, String group, int count) throws IOException {

@@ -5,19 +5,30 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.RaiseFormat;
+import io.windlass.kernel.format.SplitState.ChildRows;
 import io.windlass.kernel.format.SplitState.InspectSplit;
 import io.windlass.kernel.format.SplitState.MarkSplit;
 import io.windlass.kernel.format.SplitState.Report;
 import io.windlass.kernel.format.SplitState.Stage;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.placement.Placement;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.split.Division.Traffic;
 import io.windlass.server.config.PartitionGroup;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,6 +37,9 @@ import java.util.function.Supplier;
  * partitions.
  */
 record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes) {
+    /** A node of an earlier format cannot take samples. */
+    private static final int PRICING_FORMAT = 5;
+
     Future<Answer> split(String name, int count, boolean isDryRun) {
         Optional<PartitionGroup> found = maker.config()
                 .groups()
@@ -63,14 +77,53 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                 : submit(group.first(), SplitDriver.READ_STAGE, answer -> {
                     Report now = Report.of(answer);
                     return now.stage() == Stage.OPEN
-                            ? check(
-                                    group,
-                                    () -> isDryRun
-                                            ? Future.succeededFuture(
-                                                    Answer.done(plan(group.in(group.generation() + 1))))
-                                            : request(group, now))
+                            ? check(group, () -> isDryRun ? price(group) : request(group, now))
                             : begun(group);
                 });
+    }
+
+    private Future<Answer> price(PartitionGroup group) {
+        PartitionGroup children = group.in(group.generation() + 1);
+        if (!maker.service().writes(PRICING_FORMAT)) {
+            return Future.succeededFuture(Answer.done(plan(children)));
+        }
+        List<Future<Reply>> replies = new ArrayList<>();
+        Collection<List<Long>> rows = read(group, FormatFeature.ONLY, new ChildRows(children.partitions()), replies);
+        List<Collection<Traffic>> traffic = new ArrayList<>();
+        for (Feature<?> feature : Replicas.features(maker.features(), group.name())) {
+            traffic.add(traffic(group, feature, replies));
+        }
+        Placement placement = partitions.cluster().placement();
+        boolean hasSpareNodes = partitions.cluster().isPlaced()
+                && partitions.cluster().reports().size() > placement.replicas() * group.partitions();
+        return ifAccepted(
+                replies,
+                () -> Future.succeededFuture(Answer.done(out -> {
+                    plan(children).write(out);
+                    new SplitPrice(
+                                    rows.stream().flatMap(List::stream).toList(),
+                                    traffic.stream().flatMap(Collection::stream).toList(),
+                                    hasSpareNodes)
+                            .write(out);
+                })));
+    }
+
+    private <S> Collection<Traffic> traffic(PartitionGroup group, Feature<S> feature, List<Future<Reply>> replies) {
+        return SplittableFeature.divisionOf(feature)
+                .traffic(2 * group.partitions())
+                .map(lookup -> read(group, feature, lookup, replies))
+                .orElse(List.of());
+    }
+
+    /** The results of all partitions in order, which are there once the added {@code replies} are accepted. */
+    private <S, R> Collection<R> read(
+            PartitionGroup group, Feature<S> feature, Lookup<S, R> lookup, List<Future<Reply>> replies) {
+        Map<Integer, R> results = new ConcurrentSkipListMap<>();
+        for (int number : group.numbers()) {
+            replies.add(
+                    maker.service().splits().ask(feature, number, lookup.into(found -> results.put(number, found))));
+        }
+        return results.values();
     }
 
     /** Empty logs need no decision: all nodes follow the first one that has them. */
@@ -129,6 +182,10 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         List<Future<Reply>> replies = group.numbers().stream()
                 .map(number -> maker.service().splits().submit(number, command))
                 .toList();
+        return ifAccepted(replies, then);
+    }
+
+    private static Future<Answer> ifAccepted(List<Future<Reply>> replies, Supplier<Future<Answer>> then) {
         return Future.all(replies)
                 .compose(all -> replies.stream()
                         .map(Future::result)

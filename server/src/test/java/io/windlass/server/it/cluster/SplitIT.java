@@ -61,7 +61,7 @@ class SplitIT {
             };
             assertEquals(
                     "money would get the partitions 4001, 4002",
-                    VerbRun.of(dryRun).done().output().strip());
+                    VerbRun.of(dryRun).done().output().lines().findFirst().orElseThrow());
             assertEquals(1, Splits.count(node, MONEY));
             Payers payers = new Payers(node, node);
             Splits.split(node, MONEY, 2);

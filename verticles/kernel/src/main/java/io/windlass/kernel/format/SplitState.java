@@ -4,6 +4,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.RecordEvent;
@@ -19,6 +22,7 @@ import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The part of a partition in a split of its group, see {@link io.windlass.kernel.split}. The lowest partition decides.
@@ -70,6 +74,9 @@ public final class SplitState {
 
         /** The reason why the rows cannot divide. */
         Optional<String> obstacle();
+
+        /** Estimates the rows that a child would take. */
+        long rowsOf(Fork fork);
 
         void divide(Fork fork);
     }
@@ -138,6 +145,19 @@ public final class SplitState {
                     .obstacle()
                     .<Answer>map(why -> new Malformed(FieldType.INVALID_FIELD, "group", why))
                     .orElseGet(state.split()::answer));
+        }
+    }
+
+    /** Estimates the rows of both children; {@code partitions} is the count after the split. */
+    public record ChildRows(int partitions) implements Lookup<Formats, List<Long>> {
+        @Override
+        public Finding<Formats> ask(Formats state, Moment now, Consumer<List<Long>> found) {
+            Features all = state.split().features.orElseThrow();
+            return Lookup.done(
+                    found,
+                    Lineage.descendants(now.partition(), Lineage.generation(now.partition()) + 1)
+                            .mapToObj(child -> all.rowsOf(Fork.of(child, partitions, now.sequence())))
+                            .toList());
         }
     }
 

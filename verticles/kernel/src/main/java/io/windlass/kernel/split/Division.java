@@ -2,7 +2,9 @@ package io.windlass.kernel.split;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -16,7 +18,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Says how the rows of a feature's tables divide in a split. Each child begins with all rows of its parent, and applies
@@ -28,10 +33,17 @@ import java.util.function.Predicate;
  * @param <S> the state of the feature
  */
 public final class Division<S> {
+    private static final int SAMPLES_MAX = 1_000;
+
+    /** A prime above every number of rows, so that a sample is scattered and has no row twice. */
+    private static final long SAMPLE_STRIDE = 2_654_435_761L;
+
     private final Set<String> tables = new HashSet<>();
     private final List<Step<S>> steps = new ArrayList<>();
     private final List<Function<S, Optional<String>>> obstacles = new ArrayList<>();
     private final List<BiPredicate<S, TableSource>> conditions = new ArrayList<>();
+    private final List<Estimate<S>> estimates = new ArrayList<>();
+    private Optional<IntFunction<Lookup<S, Traffic>>> traffic = Optional.empty();
 
     private interface Step<S> {
         void apply(S state, TableSource source, Fork fork);
@@ -67,6 +79,10 @@ public final class Division<S> {
 
     /** A row goes to the partition of its route. */
     public <K, R> Division<S> routed(RecordTable<K, R> table, Function<R, Route> route) {
+        estimates.add((state, source, fork) -> {
+            Records<K, R> rows = table.in(source);
+            return estimate(rows.count(), place -> fork.owns(route.apply(rows.at(place))));
+        });
         return kept(table, (state, row, fork) -> fork.owns(route.apply(row)));
     }
 
@@ -119,6 +135,46 @@ public final class Division<S> {
     public Division<S> by(BiConsumer<S, Fork> rule, RowType<?>... types) {
         steps.add((state, source, fork) -> rule.accept(state, fork));
         return copied(types);
+    }
+
+    /** A number of recent transfers, and of those among them that would cross partitions. */
+    public record Traffic(long transfers, long crossing) {}
+
+    private interface Estimate<S> {
+        long rows(S state, TableSource source, Fork fork);
+    }
+
+    /** Adds rows that are not {@link #routed} to {@link #rows}; {@code keeper} gets their places, from 0. */
+    public Division<S> sampled(ToLongFunction<S> count, Keeper<S, Integer> keeper) {
+        estimates.add(
+                (state, source, fork) -> estimate(count.applyAsLong(state), place -> keeper.keeps(state, place, fork)));
+        return this;
+    }
+
+    /** Estimates the rows in memory that a child would take, without those that both keep. */
+    public long rows(S committed, TableSource source, Fork fork) {
+        return estimates.stream()
+                .mapToLong(one -> one.rows(committed, source, fork))
+                .sum();
+    }
+
+    private static long estimate(long count, IntPredicate isKept) {
+        long samples = Math.min(count, SAMPLES_MAX);
+        long kept = LongStream.range(0, samples)
+                .filter(i -> isKept.test((int) (i * SAMPLE_STRIDE % count)))
+                .count();
+        return samples == 0 ? 0 : kept * count / samples;
+    }
+
+    /** Sets the lookup of {@link #traffic}. */
+    public Division<S> crossedBy(IntFunction<Lookup<S, Traffic>> lookup) {
+        traffic = Optional.of(lookup);
+        return this;
+    }
+
+    /** Reads the traffic that a group of so many partitions would have had, if the feature has transfers. */
+    public Optional<Lookup<S, Traffic>> traffic(int partitions) {
+        return traffic.map(lookup -> lookup.apply(partitions));
     }
 
     /** The names of those among {@code types} that have no rule. */

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet;
 
+import io.windlass.features.wallet.history.SplitSample;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldClaim;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
 final class WalletDivision {
     static final Division<Wallets> RULES = Crossings.CHANNELS
             .divide(new Division<Wallets>())
+            .sampled(Wallets::accountCount, SplitSample::takesAccount)
+            .crossedBy(SplitSample::new)
             .drained(
                     OpenTransfer.ROWS,
                     Decision.ROWS,

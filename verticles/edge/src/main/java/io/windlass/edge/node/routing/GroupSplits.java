@@ -5,19 +5,24 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.rule.Command;
+import java.util.Optional;
 
 /** The side of a node's service that a split of a group needs. Used on event loops. */
 public final class GroupSplits {
     private final HostedGroups groups;
     private final SharedTables tables;
     private final Forwarding forwarding;
+    private final Questions questions;
 
-    GroupSplits(HostedGroups groups, SharedTables tables, Forwarding forwarding) {
+    GroupSplits(HostedGroups groups, SharedTables tables, Forwarding forwarding, Questions questions) {
         this.groups = groups;
         this.tables = tables;
         this.forwarding = forwarding;
+        this.questions = questions;
     }
 
     /** Lets new requests wait until {@link #release}, or until the children are served. */
@@ -44,6 +49,14 @@ public final class GroupSplits {
         return groups.numbered(partition)
                 .map(found ->
                         Future.<Reply>future(reply -> forwarding.deliver(feature, found, command, reply::complete)))
+                .orElseGet(() -> Future.succeededFuture(NodeReplies.starting()));
+    }
+
+    /** Asks a partition, here or on a node with a replica. */
+    public <S> Future<Reply> ask(Feature<S> feature, int partition, BoundLookup<S> lookup) {
+        return groups.numbered(partition)
+                .map(found -> Future.<Reply>future(reply ->
+                        questions.ask(feature, found, lookup, Freshness.NEWEST, Optional.empty(), reply::complete)))
                 .orElseGet(() -> Future.succeededFuture(NodeReplies.starting()));
     }
 

@@ -105,7 +105,7 @@ public final class NodeService implements Service, RunService {
     }
 
     public GroupSplits splits() {
-        return new GroupSplits(groups, sharedTables, forwarding);
+        return new GroupSplits(groups, sharedTables, forwarding, questions);
     }
 
     /** Adds a listener for the name of a group whose new partitions are served. It runs on any thread. */

@@ -168,6 +168,13 @@ public final class FeatureStates {
         }
 
         @Override
+        public long rowsOf(Fork fork) {
+            return all.stream()
+                    .mapToLong(hosted -> hosted.rowsOf(tables.committed(), fork))
+                    .sum();
+        }
+
+        @Override
         public void divide(Fork fork) {
             all.forEach(hosted -> hosted.divide(tables.committed(), fork));
         }

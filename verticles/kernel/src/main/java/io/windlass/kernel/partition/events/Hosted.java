@@ -49,6 +49,10 @@ public record Hosted<S>(Feature<S> feature, S decided, S committed, LongSupplier
         return SplittableFeature.divisionOf(feature).isDrained(committed, source);
     }
 
+    long rowsOf(TableSource source, Fork fork) {
+        return SplittableFeature.divisionOf(feature).rows(committed, source, fork);
+    }
+
     void divide(TableSource source, Fork fork) {
         SplittableFeature.divisionOf(feature).apply(committed, source, fork);
     }

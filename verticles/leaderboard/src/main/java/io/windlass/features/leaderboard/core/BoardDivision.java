@@ -50,6 +50,8 @@ public final class BoardDivision {
                 .copied(Lifecycle.Successor.ROWS, SpreadLog.CHANGES, Lifecycle.SeasonTie.ROWS)
                 .kept(Winners.Tally.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
                 .kept(Winners.Unsent.ROWS, (state, row, fork) -> fork.takes(home(state, row.leaderboard())))
+                .sampled(state -> state.scores.count(), BoardDivision::takesScore)
+                .sampled(state -> state.keys().count(), BoardDivision::takesKey)
                 .inherited(Ranges.SeasonTotal.ROWS)
                 .copied(FreedRows.TABLES.toArray(RowType<?>[]::new))
                 .copied(SeasonArchive.TABLES.toArray(RowType<?>[]::new))
@@ -95,6 +97,24 @@ public final class BoardDivision {
                 divide(board, state.row(state.view().member(place)).orElseThrow());
             }
         }
+    }
+
+    private static boolean takesKey(Leaderboards state, int place, Fork fork) {
+        var row = state.keys().at(place);
+        return fork.takes(route(state, row.tenant(), row.id()));
+    }
+
+    private static boolean takesScore(Leaderboards state, int place, Fork fork) {
+        Score score = state.row(state.view().member(place)).orElseThrow();
+        return state.index
+                .ownerOf(score.season())
+                .flatMap(state::numbered)
+                .filter(board -> !board.isDeleted())
+                .map(board -> board.rules().isSpread()
+                        ? Route.of(board.tenant(), state.userOf(score))
+                        : home(state, board.number()))
+                .filter(fork::takes)
+                .isPresent();
     }
 
     private void addSeasons(Leaderboard row) {

@@ -273,4 +273,13 @@ public final class Keyspace {
             }
         }
     }
+
+    public long count() {
+        return keys.count();
+    }
+
+    /** The committed key at a place, from 0. */
+    public KeyRow at(int place) {
+        return keys.at(place);
+    }
 }

@@ -1,0 +1,63 @@
+package io.windlass.server.partitions;
+
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.split.Division.Traffic;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The costs and gains of a split, from samples.
+ *
+ * @param rows of each child, in order
+ * @param traffic of each parent
+ * @param hasSpareNodes whether there are more nodes than the group has replicas
+ */
+record SplitPrice(List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes) implements Document {
+    private static final int KEPT_PERCENT_MAX = 80;
+
+    /** A Saga costs about 4.5 local transfers, so with more of them a child works as hard as a parent without any. */
+    private static final int CROSSING_PERCENT_MAX = 25;
+
+    private record SplitAdvice(boolean helps, String reason) {}
+
+    @Override
+    public void write(DocumentWriter out) {
+        long all = rows.stream().mapToLong(Long::longValue).sum();
+        long transfers = traffic.stream().mapToLong(Traffic::transfers).sum();
+        long crossing = percent(traffic.stream().mapToLong(Traffic::crossing).sum(), transfers);
+        out.decimals("rows_percent", rows.stream().map(own -> percent(own, all)).toList(), 0);
+        if (transfers > 0) {
+            out.number("sampled_transfers", transfers);
+            out.number("crossing_percent", crossing);
+        }
+        SplitAdvice advice = advice(crossing);
+        out.flag("helps", advice.helps);
+        out.text("reason", advice.reason);
+    }
+
+    private SplitAdvice advice(long crossing) {
+        long largest = IntStream.range(0, rows.size() / 2)
+                .mapToLong(parent -> rows.get(2 * parent) + rows.get(2 * parent + 1))
+                .max()
+                .orElse(0);
+        if (largest == 0) {
+            return new SplitAdvice(false, "there are no rows to divide");
+        }
+        long kept = percent(Collections.max(rows), largest);
+        if (kept > KEPT_PERCENT_MAX) {
+            return new SplitAdvice(false, "the largest partition would keep " + kept + "% of its size");
+        }
+        if (crossing <= CROSSING_PERCENT_MAX) {
+            return new SplitAdvice(true, "the rows divide, so more processors or nodes can share the work");
+        }
+        return hasSpareNodes
+                ? new SplitAdvice(true, "a rebalance then gains room on further nodes, but transfers become slower")
+                : new SplitAdvice(false, "transfers would become slower, and no further node can take a partition");
+    }
+
+    private static long percent(long part, long whole) {
+        return whole == 0 ? 0 : Math.round(100.0 * part / whole);
+    }
+}
