@@ -12,6 +12,7 @@ import io.windlass.kernel.partition.Reply;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Executes packed commands with one request and one completion message per partition. */
 final class PackedCall<S> {
@@ -22,7 +23,7 @@ final class PackedCall<S> {
     private final Submissions submissions;
     private int round;
     private boolean hasLater;
-    private boolean isLate;
+    private boolean isStopped;
 
     PackedCall(Feature<S> feature, PackedCommands<S> packed, Submissions submissions) {
         this.feature = feature;
@@ -68,10 +69,13 @@ final class PackedCall<S> {
                 .start(() -> shares.send(home, sender, hasLater ? () -> nextRound(home, onDone, begun) : onDone));
     }
 
-    /** A round that took long may have left commands pending, which the later ones depend on. */
+    /** Later rounds depend on the outcomes of this one. If it took long, it may have left commands pending. */
     private void nextRound(Mailbox<Runnable> home, Runnable onDone, long begun) {
-        isLate = System.nanoTime() - begun
-                > partitions.get(0).settings().limits().waitNanos() / 4;
+        isStopped = System.nanoTime() - begun
+                        > partitions.get(0).settings().limits().waitNanos() / 4
+                || IntStream.range(0, packed.count())
+                        .anyMatch(i -> packed.round(i) == round
+                                && packed.unavailable(i).isPresent());
         round++;
         route(home, onDone);
     }
@@ -105,7 +109,7 @@ final class PackedCall<S> {
         IndexesByPartition shares = new IndexesByPartition(partitions.size(), packed.count());
         hasLater = false;
         for (int i = 0; i < packed.count(); i++) {
-            if (isLate && packed.round(i) >= round) {
+            if (isStopped && packed.round(i) >= round) {
                 packed.answered(i, Unavailable.IN_FLIGHT, false);
                 continue;
             }

@@ -4,25 +4,39 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.holds.SpendableFunds;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.packed.PackedCommands;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Finds the transfers of a batch that need money which earlier ones bring from another partition. */
+/**
+ * Puts the transfers of a batch into rounds, so that several partitions pay the items that one would.
+ *
+ * <p>A payment is <i>doubtful</i> unless its payer can afford it and all its earlier ones without any credit. It is
+ * decided after the account's earlier items, and before its later credits. Within a round, a partition keeps the order
+ * of the batch.
+ */
 final class Chains {
+    private static final int NONE = -1;
+    private static final int SCATTER = 0x9E3779B9;
+
     private final Batch batch;
     private final int tenant;
     private final int partitions;
 
-    /** The payers that earlier transfers credit, each with the first such transfer that it pays. */
-    private final Map<Id128, Integer> credited = new HashMap<>();
+    /** A hash table with the index of each payer's first transfer. */
+    private final int[] firsts;
+
+    /** The payers that pay a payer or are paid, at their slots of {@link #firsts}. The others need no order. */
+    private final LinkedPayer[] linked;
+
+    private final Map<Integer, List<Id128>> linkedByHome = new TreeMap<>();
 
     /** Transfers whose accounts are name hashes, or handles with 0 as their upper half. */
     interface Batch {
@@ -37,66 +51,131 @@ final class Chains {
 
         Id128 payee(int index);
 
+        Id128 transactionId(int index);
+
         long amount(int index);
+    }
+
+    /** An account after the items that have a round so far. */
+    private static final class LinkedPayer {
+        /** Its funds less its payments; negative once these are doubtful. Funds that were not read count as 0. */
+        private long left;
+
+        /** The first round in which a payment comes after all its items. */
+        private int settled;
+
+        /** The last round with a payment to another partition, whose money may come back. */
+        private int crossed = NONE;
+
+        /** The last round with a doubtful payment. */
+        private int doubted = NONE;
+
+        /** Whether its last payment may wait for money in flight, while its partition decides later items. */
+        private boolean mayWait() {
+            return doubted != NONE && doubted == crossed;
+        }
     }
 
     Chains(Batch batch, int tenant, int partitions) {
         this.tenant = tenant;
         this.batch = batch;
         this.partitions = partitions;
-        Set<Id128> payees = new HashSet<>();
-        for (int i = 0; i < batch.count(); i++) {
-            if (!payees.isEmpty() && payees.contains(batch.payer(i))) {
-                credited.putIfAbsent(batch.payer(i), i);
-                payees.add(batch.payee(i));
-            } else if (crosses(i)) {
-                payees.add(batch.payee(i));
+        int count = IntStream.range(0, batch.count()).anyMatch(this::crosses) ? batch.count() : 0;
+        this.firsts = new int[2 * count];
+        this.linked = new LinkedPayer[firsts.length];
+
+        Arrays.fill(firsts, NONE);
+        for (int i = count - 1; i >= 0; i--) {
+            if (batch.amount(i) > 0) {
+                firsts[slot(batch.payer(i))] = i;
             }
+        }
+        for (int i = 0; i < count; i++) {
+            int payee = slot(batch.payee(i));
+            if (batch.amount(i) > 0 && firsts[payee] != NONE) {
+                link(payee);
+                link(slot(batch.payer(i)));
+            }
+        }
+    }
+
+    /** The slot of a payer; an empty one for other accounts. */
+    private int slot(Id128 account) {
+        long hash = Integer.toUnsignedLong(Long.hashCode(account.high() ^ account.low()) * SCATTER);
+        int slot = (int) ((hash * firsts.length) >>> Integer.SIZE);
+        while (firsts[slot] != NONE && !batch.payer(firsts[slot]).equals(account)) {
+            slot = (slot + 1) % firsts.length;
+        }
+        return slot;
+    }
+
+    private void link(int slot) {
+        if (linked[slot] == null) {
+            linked[slot] = new LinkedPayer();
+            linkedByHome
+                    .computeIfAbsent(batch.home(firsts[slot], partitions), any -> new ArrayList<>())
+                    .add(batch.payer(firsts[slot]));
         }
     }
 
     /** The steps of {@code claims}, then those that find the round of each transfer. */
     Optional<Plan<Wallets>> after(Optional<Plan<Wallets>> claims, Consumer<int[]> found) {
-        if (credited.isEmpty()) {
+        if (linkedByHome.isEmpty()) {
             return claims;
         }
         Plan<Wallets> before = claims.orElse(any -> Plan.done(Plan.OK));
-        return Optional.of(
-                any -> before.begin(partitions).then(() -> readFunds()).map(funds -> {
+        return Optional.of(any -> before.begin(partitions)
+                .then(() -> SpendableFunds.read(tenant, linkedByHome))
+                .map(funds -> {
                     found.accept(rounds(funds));
                     return Plan.OK;
                 }));
     }
 
-    private Step<Wallets, List<SpendableFunds>> readFunds() {
-        return SpendableFunds.read(
-                tenant,
-                credited.values().stream()
-                        .sorted()
-                        .collect(Collectors.groupingBy(
-                                i -> batch.home(i, partitions),
-                                Collectors.mapping(batch::payer, Collectors.toList()))));
-    }
-
-    /** Payers that can afford all their transfers wait for nothing. */
     private int[] rounds(List<SpendableFunds> funds) {
-        Map<Id128, Long> left = new HashMap<>();
-        funds.forEach(one -> left.put(one.account(), one.available()));
+        funds.forEach(one -> linked[slot(one.account())].left = one.available());
 
-        Map<Id128, Integer> arrived = new HashMap<>();
+        // Of two items with one id the first counts, so the second must not overtake it.
+        Map<List<Id128>, Integer> delayed = new HashMap<>();
         int[] rounds = new int[batch.count()];
         for (int i = 0; i < rounds.length; i++) {
-            Id128 payer = batch.payer(i);
-            if (credited.containsKey(payer)) {
-                long rest = Math.max(0, left.getOrDefault(payer, 0L)) - batch.amount(i);
-                left.put(payer, rest);
-                rounds[i] = rest < 0 ? arrived.getOrDefault(payer, 0) : 0;
+            LinkedPayer payer = linked[slot(batch.payer(i))];
+            if (payer != null && batch.amount(i) > 0) {
+                rounds[i] = place(i, payer, delayed.isEmpty() ? 0 : delayed.getOrDefault(scopedId(i), 0));
             }
-            if (credited.containsKey(batch.payee(i))) {
-                arrived.merge(batch.payee(i), rounds[i] + (crosses(i) ? 1 : 0), Math::max);
+            if (rounds[i] > 0) {
+                delayed.put(scopedId(i), rounds[i]);
             }
         }
         return rounds;
+    }
+
+    /** Finds the round of the next item, and notes it in both accounts. */
+    private int place(int index, LinkedPayer payer, int earliest) {
+        LinkedPayer payee = linked[slot(batch.payee(index))];
+        boolean crosses = crosses(index);
+        int round = earliest;
+        if (payee != null) {
+            round = Math.max(round, payee.doubted + (crosses || payee.mayWait() ? 1 : 0));
+        }
+        payer.left = Math.max(0, payer.left) - batch.amount(index);
+        if (payer.left < 0) {
+            round = Math.max(round, payer.settled);
+            payer.doubted = round;
+        }
+
+        payer.settled = Math.max(payer.settled, round);
+        if (crosses) {
+            payer.crossed = Math.max(payer.crossed, round);
+        }
+        if (payee != null) {
+            payee.settled = Math.max(payee.settled, round + (crosses || payer.mayWait() ? 1 : 0));
+        }
+        return round;
+    }
+
+    private List<Id128> scopedId(int index) {
+        return List.of(batch.payer(index), batch.transactionId(index));
     }
 
     private boolean crosses(int index) {
