@@ -61,7 +61,27 @@ class InFlightIT {
             aRecordedRefusalSaysSo(http);
             noTransferSlipsPastIfVersion(http);
             sharesAreCheckedAndSweptOnce(http);
+            aDatedBatchKeepsItsOrder(http);
         }
+    }
+
+    private static void aDatedBatchKeepsItsOrder(Client http) {
+        String buyer = B + ":buyer";
+        http.put("/v1/accounts/" + buyer, "{\"currency\":\"USD\",\"affinity\":true}")
+                .expect(201);
+        String items = String.join(
+                        ",",
+                        Bodies.transfer("bank", A, "10", "d0"),
+                        Bodies.transfer(A, buyer, "5", "d1"),
+                        Bodies.transfer(buyer, C, "10", "d2"),
+                        Bodies.transfer(A, buyer, "5", "d3"),
+                        Bodies.transfer(buyer, C, "7", "d4"))
+                .replace("}", ",\"value_date\":\"2026-03-01\"}");
+        http.post("/v1/transfers/dated-batch", "{\"transfers\":[" + items + "]}")
+                .has("/results/2/code", "insufficient-funds")
+                .has("/results/4/status", "SUCCEEDED");
+        http.get("/v1/transfers/d0?from_account=bank").has("/value_date", "2026-03-01");
+        http.get("/v1/transfers/d4?from_account=" + buyer).has("/value_date", "2026-03-01");
     }
 
     private static void sharesAreCheckedAndSweptOnce(Client http) {

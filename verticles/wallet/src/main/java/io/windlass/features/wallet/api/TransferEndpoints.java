@@ -165,7 +165,12 @@ final class TransferEndpoints {
                 "Submits a batch of transfers with value dates",
                 List.of(),
                 Optional.empty(),
-                new Verb.Batch<>("transfers", dated(112, "/v1/transfers", Endpoint.Scope.OPERATE), SUBMIT_DATED));
+                new Verb.Batch<>(
+                        "transfers",
+                        dated(112, "/v1/transfers", Endpoint.Scope.OPERATE),
+                        SUBMIT_DATED,
+                        Optional.of(TransferPacking::new),
+                        Set.of()));
     }
 
     private static Endpoint<Wallets> batch() {

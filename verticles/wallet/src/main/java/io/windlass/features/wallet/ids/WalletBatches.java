@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.BatchFeature;
 import java.util.List;
@@ -14,16 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
-/** Claims the ids of a batch together, in place of one claim for each item. */
+/** Binds the keys of batches. Their items are packed, and claim their ids as a {@link GuardedBatch}. */
 public interface WalletBatches extends BatchFeature<Wallets> {
+    /** Only items that were read while the node was starting are not packed. */
     @Override
     default Plan<Wallets> beforeBatch(
             Map<Integer, Verb.Intent<Wallets>> intents, int first, ObjIntConsumer<Answer> onRefused) {
-        return partitions -> {
-            GuardedBatch batch = new GuardedBatch();
-            intents.forEach((item, intent) -> batch.add(item, intent.command(), intent.route(), partitions));
-            return batch.claim(partitions, first, onRefused);
-        };
+        return partitions -> Plan.done(SharedTable.STALE);
     }
 
     /** A key is claimed like an id, in a scope that no account has: names have no control characters. */
