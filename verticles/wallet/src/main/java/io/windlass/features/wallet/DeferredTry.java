@@ -27,17 +27,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The try of a group whose payer may lack only money in flight. It waits outside its channel, where the message that
- * frees the money may be behind it.
+ * The try of a group whose payer may lack only money in flight, or whose hold another request is changing. It waits
+ * outside its channel, where the message that frees them may be behind it.
  *
  * @param branch the message, unless {@code part} is
- * @param needed the available balance with which the payer can pay
+ * @param needed the available balance with which the payer can pay, or {@link #FREE_HOLDS}
  * @param untilNanos when it is refused after all, since groups may wait for each other
  */
 record DeferredTry(
         Id id, Optional<TryBranch> branch, Optional<TryPart> part, Id128 payer, long needed, long untilNanos) {
     static final RecordTable<Id, DeferredTry> ROWS = RecordTable.of("deferred-tries", Id.class, DeferredTry.class);
 
+    private static final long FREE_HOLDS = Long.MIN_VALUE;
     private static final int ROWS_MAX = 1_000;
     private static final long WAIT_NANOS = 4_000_000_000L;
 
@@ -53,13 +54,16 @@ record DeferredTry(
 
     /** Defers the refusal of a new try if it can wait; other outcomes stay as they are. */
     static Outcome<Wallets> instead(Outcome<Wallets> outcome, Wallets state, Moment moment) {
-        long untilNanos = moment.timeNanos() + WAIT_NANOS + STAGGER_NANOS * (Lineage.index(moment.partition()) + 1);
-        return of(outcome, state, untilNanos)
+        return of(outcome, state, deadline(moment))
                 .filter(row -> rows(state).count() < ROWS_MAX && row.waits(state, 0))
                 .map(row -> Outcome.preferring(
                         new TryDeferred(row),
                         ((Outcome.Logged<Wallets>) outcome).events().get(0)))
                 .orElse(outcome);
+    }
+
+    private static long deadline(Moment moment) {
+        return moment.timeNanos() + WAIT_NANOS + STAGGER_NANOS * (Lineage.index(moment.partition()) + 1);
     }
 
     /** Passes on the commands for the tries whose wait is over. */
@@ -79,7 +83,8 @@ record DeferredTry(
             return Optional.empty();
         }
         return tried.failure()
-                .filter(no -> no.denial().why() == WalletRejection.INSUFFICIENT_FUNDS)
+                .filter(no -> no.denial().why() == WalletRejection.INSUFFICIENT_FUNDS
+                        || no.denial().why() == WalletRejection.HOLD_IN_USE)
                 .map(no -> {
                     Share debit = tried.debit(no.leg());
                     long lacking = -debit.amount() - no.denial().available();
@@ -88,7 +93,11 @@ record DeferredTry(
                             tried.cause() instanceof TryBranch branch ? Optional.of(branch) : Optional.empty(),
                             tried.cause() instanceof TryPart part ? Optional.of(part) : Optional.empty(),
                             debit.account(),
-                            WalletWaits.standing(debit.account(), state).available() + lacking,
+                            no.denial().why() == WalletRejection.HOLD_IN_USE
+                                    ? FREE_HOLDS
+                                    : WalletWaits.standing(debit.account(), state)
+                                                    .available()
+                                            + lacking,
                             untilNanos);
                 });
     }
@@ -98,6 +107,9 @@ record DeferredTry(
     }
 
     private boolean waits(Wallets state, long onHold) {
+        if (needed == FREE_HOLDS) {
+            return part.filter(one -> one.part().needsBusyHold(state)).isPresent();
+        }
         Balances now = WalletWaits.standing(payer, state);
         long lacking = needed - now.available();
         return lacking > 0 && lacking <= now.held() - onHold && ((WalletState) state).hasInFlight();
@@ -128,10 +140,16 @@ record DeferredTry(
 
         private Outcome<Wallets> resume(DeferredTry row, Wallets state, Moment moment) {
             Outcome<Wallets> outcome = row.message().decideNext(state, moment);
-            return of(outcome, state, row.untilNanos)
+            // Before its deadline a try resumes because its hold was free. A queue that moves is no deadlock.
+            boolean isRenewed = row.needed == FREE_HOLDS && row.untilNanos - moment.timeNanos() < WAIT_NANOS;
+            return of(outcome, state, isRenewed ? deadline(moment) : row.untilNanos)
                     .filter(next -> moment.timeNanos() < row.untilNanos
+                            && !(onHold == FINAL && next.needed == FREE_HOLDS)
                             && next.waits(state, next.payer.equals(row.payer) ? onHold : 0))
-                    .map(next -> Outcome.logged(new TryDeferred(next)))
+                    // All tries that wait for a hold resume together, and one gets it. The others need no new event.
+                    .map(next -> next.needed == FREE_HOLDS && next.equals(row)
+                            ? Outcome.<Wallets>answered(Answer.done())
+                            : Outcome.logged(new TryDeferred(next)))
                     .orElse(outcome);
         }
 

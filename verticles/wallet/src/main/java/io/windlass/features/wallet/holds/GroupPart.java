@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.holds;
 
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
@@ -61,5 +62,10 @@ public record GroupPart(Id id, OpenGroup.Id group, int tenant, CommandId groupId
                 .map(leg -> leg.holdKey(tenant))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether another request is changing a hold that the try would claim. */
+    public boolean needsBusyHold(Wallets state) {
+        return claims().stream().anyMatch(Holds.of(state)::isBusy);
     }
 }

@@ -200,6 +200,36 @@ class HoldGroupTest {
     }
 
     @Test
+    void groupsThatCaptureFromOneHoldElsewhereTakeTurns() {
+        wallet.hold("h", B, "", "3.00");
+        Object[] legs = {transfer(A, C, "1.00"), capture("h", B, TO, C, AMOUNT, "1.00")};
+        List<String> ids = List.of("g1", "g2", "g3");
+        ids.forEach(id -> has(wallet.group(id, legs), "PENDING"));
+
+        wallet.carryAll();
+
+        ids.forEach(id -> has(wallet.group(id, legs), "SUCCEEDED"));
+        wallet.stands(C, "16.00", "0.00", "0.00");
+    }
+
+    @Test
+    void aGroupWaitsForItsHoldAsLongAsTheQueueMoves() {
+        wallet.hold("h", B, "", "8.00");
+        Object[] legs = {transfer(A, "bank", "1.00"), capture("h", B, TO, "bank", AMOUNT, "1.00")};
+        List<String> ids = List.of("g1", "g2", "g3", "g4", "g5", "g6", "g7", "g8");
+        ids.forEach(id -> has(wallet.group(id, legs), "PENDING"));
+
+        for (int turn = 0; turn < ids.size(); turn++) {
+            wallet.carry(1, 2);
+            wallet.pass(Duration.ofSeconds(2));
+            wallet.carry(2, 1);
+        }
+        wallet.carryAll();
+
+        ids.forEach(id -> has(wallet.group(id, legs), "SUCCEEDED"));
+    }
+
+    @Test
     void aCaptureMayReachTheReceiverBeforeTheConfirmOfItsHold() {
         wallet.group("g", transfer(A, "bank", "1.00"), hold("h", B, "4.00", TO, C));
         for (int other : List.of(2, 3)) {
