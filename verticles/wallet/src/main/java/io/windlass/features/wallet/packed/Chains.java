@@ -51,8 +51,6 @@ final class Chains {
 
         Id128 payee(int index);
 
-        Id128 transactionId(int index);
-
         long amount(int index);
     }
 
@@ -60,6 +58,9 @@ final class Chains {
     private static final class LinkedPayer {
         /** Its funds less its payments; negative once these are doubtful. Funds that were not read count as 0. */
         private long left;
+
+        /** The round of its last payment: a payer's items keep their order. */
+        private int paid;
 
         /** The first round in which a payment comes after all its items. */
         private int settled;
@@ -135,26 +136,21 @@ final class Chains {
     private int[] rounds(List<SpendableFunds> funds) {
         funds.forEach(one -> linked[slot(one.account())].left = one.available());
 
-        // Of two items with one id the first counts, so the second must not overtake it.
-        Map<List<Id128>, Integer> delayed = new HashMap<>();
         int[] rounds = new int[batch.count()];
         for (int i = 0; i < rounds.length; i++) {
             LinkedPayer payer = linked[slot(batch.payer(i))];
             if (payer != null && batch.amount(i) > 0) {
-                rounds[i] = place(i, payer, delayed.isEmpty() ? 0 : delayed.getOrDefault(scopedId(i), 0));
-            }
-            if (rounds[i] > 0) {
-                delayed.put(scopedId(i), rounds[i]);
+                rounds[i] = place(i, payer);
             }
         }
         return rounds;
     }
 
     /** Finds the round of the next item, and notes it in both accounts. */
-    private int place(int index, LinkedPayer payer, int earliest) {
+    private int place(int index, LinkedPayer payer) {
         LinkedPayer payee = linked[slot(batch.payee(index))];
         boolean crosses = crosses(index);
-        int round = earliest;
+        int round = payer.paid;
         if (payee != null) {
             round = Math.max(round, payee.doubted + (crosses || payee.mayWait() ? 1 : 0));
         }
@@ -164,6 +160,7 @@ final class Chains {
             payer.doubted = round;
         }
 
+        payer.paid = round;
         payer.settled = Math.max(payer.settled, round);
         if (crosses) {
             payer.crossed = Math.max(payer.crossed, round);
@@ -174,9 +171,6 @@ final class Chains {
         return round;
     }
 
-    private List<Id128> scopedId(int index) {
-        return List.of(batch.payer(index), batch.transactionId(index));
-    }
 
     private boolean crosses(int index) {
         return batch.partition(index, partitions) == PackedCommands.SEVERAL;

@@ -68,10 +68,6 @@ class ChainsTest {
             return Wallets.name(0, all.get(index).to);
         }
 
-        @Override
-        public Id128 transactionId(int index) {
-            return new Id128(0, all.get(index).id);
-        }
 
         @Override
         public long amount(int index) {
@@ -151,6 +147,10 @@ class ChainsTest {
             }
 
             int[] rounds = rounds(orders, seed % 4 > 0);
+            Map<String, Integer> last = new HashMap<>();
+            for (int i = 0; i < rounds.length; i++) {
+                assertEquals(rounds[i], last.merge(orders.get(i).from, rounds[i], Math::max), "the order of a payer");
+            }
             OrderModel four = new OrderModel();
             Arrays.stream(rounds)
                     .distinct()
