@@ -64,6 +64,10 @@ final class PastTransit {
         return new Progress(Map.copyOf(sums), lastEvent, nextEvent);
     }
 
+    static boolean booksNothing(int type) {
+        return !BOOKINGS.contains(type);
+    }
+
     Map<Currency, BigInteger> sums() {
         return sums;
     }
@@ -86,10 +90,7 @@ final class PastTransit {
         long end = Math.min(lastEvent, next + EVENTS_MAX);
         while (next <= end && bookings.size() < BOOKINGS_MAX) {
             next = log.readOn(
-                    next,
-                    (int) Math.min(BOOKINGS_MAX, end - next + 1),
-                    type -> !BOOKINGS.contains(type),
-                    bookings::add);
+                    next, (int) Math.min(BOOKINGS_MAX, end - next + 1), PastTransit::booksNothing, bookings::add);
         }
         nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);

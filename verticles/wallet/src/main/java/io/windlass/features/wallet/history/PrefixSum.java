@@ -26,8 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Adds up the accounts whose ids have a prefix, at one cut. Only those that have changed since need the log. */
-public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
-        implements Plan<Wallets>, Lookup<Wallets, PrefixSum.Part> {
+public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implements Lookup<Wallets, PrefixSum.Part> {
     /** The accounts that one step adds. */
     private static final int ACCOUNTS_MAX = 500;
 
@@ -52,6 +51,22 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
                     available.add(other.available));
         }
 
+        /** Posts a debit, out of the held money if the cut has that. */
+        Totals debited(BigInteger amount) {
+            BigInteger reserved = amount.min(held);
+            return new Totals(
+                    accounts,
+                    posted.subtract(amount),
+                    held.subtract(reserved),
+                    incoming,
+                    available.subtract(amount).add(reserved));
+        }
+
+        Totals credited(BigInteger amount) {
+            return new Totals(
+                    accounts, posted.add(amount), held, incoming.subtract(amount.min(incoming)), available.add(amount));
+        }
+
         CurrencySum shown(Currency money) {
             return new CurrencySum(
                     money.code(),
@@ -70,20 +85,29 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut)
             @Property(type = EventCut.Text.class, example = "1:5,2:44")
             String cut) implements RecordDocument {}
 
-    @Override
-    public Step<Wallets, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, this).map(parts -> {
-            Map<Currency, Totals> all = new TreeMap<>(Comparator.comparing(Currency::code));
-            parts.forEach(part -> part.sums.forEach((money, sum) -> all.merge(money, sum, Totals::plus)));
-            return Answer.done(new Sums(
-                    all.keySet().stream()
-                            .map(money -> all.get(money).shown(money))
-                            .toList(),
-                    parts.stream()
-                            .map(part -> part.moment.position())
-                            .distinct()
-                            .collect(Collectors.joining(","))));
+    /** With {@code pairsSides}, a movement that one partition has posted counts in the other one too. */
+    Plan<Wallets> plan(boolean pairsSides) {
+        return partitions -> Plan.readAll(partitions, this)
+                .then(parts -> pairsSides && partitions > 1
+                        ? new HalfPosted(this, parts.stream().map(Part::moment).toList())
+                                .find()
+                                .map(open -> answer(parts, open))
+                        : Plan.done(answer(parts, Map.of())));
+    }
+
+    private static Answer answer(List<Part> parts, Map<CrossingScan.Parties, BigInteger> halfPosted) {
+        Map<Currency, Totals> all = new TreeMap<>(Comparator.comparing(Currency::code));
+        parts.forEach(part -> part.sums.forEach((money, sum) -> all.merge(money, sum, Totals::plus)));
+        halfPosted.forEach((parties, amount) -> {
+            if (amount.signum() > 0 && parties.hasReceiver()) {
+                all.computeIfPresent(parties.money(), (money, sum) -> sum.credited(amount));
+            } else if (amount.signum() < 0 && parties.hasPayer()) {
+                all.computeIfPresent(parties.money(), (money, sum) -> sum.debited(amount.negate()));
+            }
         });
+        return Answer.done(new Sums(
+                all.keySet().stream().map(money -> all.get(money).shown(money)).toList(),
+                parts.stream().map(part -> part.moment.position()).distinct().collect(Collectors.joining(","))));
     }
 
     @Override

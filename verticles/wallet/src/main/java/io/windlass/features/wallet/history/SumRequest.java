@@ -12,6 +12,7 @@ import java.util.Optional;
 public record SumRequest(
         @Tenant int tenant, @Described.Prefix Optional<String> prefix, PastCut.CutParameters at) {
     public Read<Plan<Wallets>> read(Request request) {
-        return at.read(request).then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past)));
+        return at.read(request)
+                .then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past).plan(request.writes(5))));
     }
 }

@@ -1,0 +1,117 @@
+package io.windlass.features.wallet.history;
+
+import io.windlass.features.wallet.history.CrossingScan.Parties;
+import io.windlass.features.wallet.history.CrossingScan.PostedSide;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the movements that a cut has on one side only. It reads all logs backwards from the cut, and pairs debits with
+ * credits. The sides that stay single fall into three thirds of the time that it has read in every log:
+ *
+ * <pre>
+ *   oldest   their other sides may be older still
+ *   middle   must have none
+ *   newest   are half posted, and must add up to the clearing accounts
+ * </pre>
+ *
+ * <p>It reads on until both conditions hold. Used for one request.
+ */
+final class HalfPosted {
+    /** A debit and a credit of two movements may cancel out on the clearing accounts, so this much is always read. */
+    private static final long NANOS_MIN = 1_000_000_000;
+
+    private static final int STRETCHES_MAX = 2_000;
+    private static final int SINGLES_MAX = 100_000;
+    private static final Answer TOO_FAR = new Unavailable(
+            Unavailable.Reason.OVERLOADED,
+            "too much was under way between partitions at this moment, or for too long: ask for another one");
+
+    private final PrefixSum sum;
+    private final List<Moment> cut;
+    private final Map<List<Object>, PostedSide> singles = new HashMap<>();
+    private final Map<Currency, BigInteger> transit = new HashMap<>();
+    private final Map<Integer, Frontier> frontiers = new HashMap<>();
+    private int stretches;
+
+    /** How far back the log of the partition at {@code index} has been read. */
+    private record Frontier(int index, long next, long sinceNanos) {}
+
+    HalfPosted(PrefixSum sum, List<Moment> cut) {
+        this.sum = sum;
+        this.cut = cut;
+    }
+
+    /** The debits less the credits of all parties for which they differ. */
+    Step<Wallets, Map<Parties, BigInteger>> find() {
+        return Plan.each(
+                        IntStream.range(0, cut.size()).boxed().toList(),
+                        index -> read(index, cut.get(index).sequence()))
+                .then(all -> transit.isEmpty() ? Plan.done(Map.of()) : readOn());
+    }
+
+    private Step<Wallets, Answer> read(int index, long last) {
+        return Plan.read(Route.at(index), new CrossingScan(sum.tenant(), sum.prefix(), cut.get(index), last))
+                .map(stretch -> {
+                    stretches++;
+                    stretch.transit().forEach((money, amount) -> transit.merge(money, amount, BigInteger::add));
+                    stretch.sides().forEach(this::pair);
+                    frontiers.put(index, new Frontier(index, stretch.next(), stretch.sinceNanos()));
+                    return Plan.OK;
+                });
+    }
+
+    private void pair(PostedSide side) {
+        List<Object> movement = List.of(side.id(), side.parties());
+        PostedSide other = singles.remove(movement);
+        BigInteger rest = other == null ? side.amount() : side.amount().add(other.amount());
+        if (rest.signum() != 0) {
+            singles.put(movement, new PostedSide(side.id(), side.parties(), rest, side.timeNanos()));
+        }
+    }
+
+    private Step<Wallets, Map<Parties, BigInteger>> readOn() {
+        Frontier nearest = Collections.max(frontiers.values(), Comparator.comparingLong(Frontier::sinceNanos));
+        long end = cut.stream().mapToLong(Moment::timeNanos).max().orElseThrow();
+        long span = end - nearest.sinceNanos;
+        boolean isLast = nearest.next == 0;
+        if (isLast || span >= NANOS_MIN) {
+            Map<Parties, BigInteger> open = singlesSince(nearest.sinceNanos + span / 3);
+            if (explainsTransit(open) && (isLast || open.equals(singlesSince(end - span / 3)))) {
+                return Plan.done(open);
+            }
+        }
+        return isLast || stretches > STRETCHES_MAX || singles.size() > SINGLES_MAX
+                ? Plan.refuse(TOO_FAR)
+                : read(nearest.index, nearest.next).then(() -> readOn());
+    }
+
+    /** Adding up by parties also pairs a capture of format 2, whose sides have different ids. */
+    private Map<Parties, BigInteger> singlesSince(long timeNanos) {
+        Map<Parties, BigInteger> open = new HashMap<>();
+        singles.values().stream()
+                .filter(side -> side.timeNanos() >= timeNanos)
+                .forEach(side -> open.merge(side.parties(), side.amount(), BigInteger::add));
+        open.values().removeIf(amount -> amount.signum() == 0);
+        return open;
+    }
+
+    private boolean explainsTransit(Map<Parties, BigInteger> open) {
+        Map<Currency, BigInteger> rest = new HashMap<>(transit);
+        open.forEach((parties, amount) -> rest.merge(parties.money(), amount.negate(), BigInteger::add));
+        return rest.values().stream().allMatch(amount -> amount.signum() == 0);
+    }
+}
