@@ -22,10 +22,14 @@ import io.windlass.features.queue.topics.CopyRanges;
 import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.accounts.OpenForStripes;
 import io.windlass.features.wallet.accounts.StripingCommand;
+import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.features.wallet.tcc.TryBranch;
@@ -70,6 +74,11 @@ final class ContractScripts {
             refundSales(run);
             captureInAGroup(run);
             deferATry(called);
+            int dollar =
+                    called.live().decided().findCurrency("USD").orElseThrow().number();
+            called.live()
+                    .submit(new OpenForStripes(
+                            new OpenAccount(0, "till", dollar, AccountKind.EXTERNAL, 0, Metadata.NONE)));
             called.live().submit(new VersionGaps.SkipVersions(1));
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
             return run;

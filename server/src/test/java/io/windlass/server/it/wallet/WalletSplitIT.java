@@ -38,9 +38,9 @@ class WalletSplitIT {
     @Test
     void oldHandlesPayAndOldIdsGetTheirFirstAnswers() throws IOException {
         Vertx vertx = Vertx.vertx();
-        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "systems=wallet", "groups.money.partitions=2")) {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "systems=wallet", "groups.money.partitions=1")) {
             Client node = nodes.client(1);
-            node.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\"}")
+            node.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\",\"striped\":true}")
                     .expect(201);
             CUSTOMERS.forEach(id ->
                     node.put("/v1/accounts/" + id, "{\"currency\":\"USD\"}").expect(201));
@@ -55,8 +55,8 @@ class WalletSplitIT {
                             Stream.concat(Stream.of("bank"), CUSTOMERS.stream()).toList()));
             Map<Supplier<Future<TransferResult>>, String> paid = new LinkedHashMap<>();
             List<String> cuts = new ArrayList<>();
-            for (int count = 2; count <= 8; count *= 2) {
-                if (count > 2) {
+            for (int count = 1; count <= 4; count *= 2) {
+                if (count > 1) {
                     Splits.split(node, "money", count);
                 }
                 for (int i = 1; i < accounts.size(); i++) {
@@ -76,7 +76,7 @@ class WalletSplitIT {
                         .has("/balanced", "true")
                         .at("/cut"));
             }
-            node.get("/v1/accounts/bank").has("/posted", "-51.00").has("/stripes", "8");
+            node.get("/v1/accounts/bank").has("/posted", "-51.00").has("/stripes", "4");
             node.get("/v1/accounts/bank/explain").has("/posted", "-51.00");
             node.get("/v1/accounts/bank/statement").has("/closing/balance", "-51.00");
             node.get("/v1/audit/in-transit").has("/total", "0");

@@ -11,4 +11,7 @@ public interface PlannedCommands<S> {
      * @param first the number of the group's lowest partition
      */
     Optional<Plan<S>> before(int partitions, int first);
+
+    /** Adapts the commands to the tables that the edge knows, ahead of {@link #before}. */
+    default void adapt(SharedTable.Source edge) {}
 }

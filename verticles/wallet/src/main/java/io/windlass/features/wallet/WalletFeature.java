@@ -4,6 +4,7 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
 import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.accounts.OpenForStripes;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
@@ -108,6 +109,7 @@ public final class WalletFeature
     private static final List<MessageType<Command<Wallets>>> COMMANDS = Stream.concat(
                     MessageTypes.<Command<Wallets>>of(
                             OpenAccount.class,
+                            OpenForStripes.class,
                             AccountCommand.class,
                             StripingCommand.class,
                             Transfer.class,
@@ -146,7 +148,10 @@ public final class WalletFeature
                     EventTypes.ALL,
                     RunTransfers.events(),
                     MessageTypes.<Event<Wallets>>of(
-                            ArchivalEvent.class, DeferredTry.TryDeferred.class, VersionGaps.VersionsSkipped.class),
+                            ArchivalEvent.class,
+                            OpenForStripes.StripesPlanned.class,
+                            DeferredTry.TryDeferred.class,
+                            VersionGaps.VersionsSkipped.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();

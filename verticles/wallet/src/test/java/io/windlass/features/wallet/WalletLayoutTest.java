@@ -9,6 +9,7 @@ import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.accounts.OpenForStripes;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.accounts.StripingEvent;
 import io.windlass.features.wallet.api.WalletEndpoints;
@@ -175,6 +176,8 @@ class WalletLayoutTest {
                 new DeferredTry.TryDeferred(new DeferredTry(
                         DeferredTry.Id.of(tried.arrival()), Optional.of(tried), Optional.empty(), UUID.value(), 5, 6)));
         samples.put("VersionsSkipped", new VersionGaps.VersionsSkipped(new VersionGaps.SkipVersions(0x11), 0x12));
+        OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
+        samples.put("StripesPlanned", new OpenForStripes.StripesPlanned(new OpenForStripes(bank), 0x66));
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(archival());

@@ -78,6 +78,40 @@ class WalletSplitProperties {
         lookUps(calls).forEach(read -> assertEquals(payment(whole, read), payment(split, read), read::toString));
     }
 
+    @Seeds(4)
+    void accountsThatTheFirstSplitStripesKeepTheirOutcomesAndTheirPast(long seed) {
+        Random random = new Random(seed);
+        PartitionedWallet whole = new PartitionedWallet(1).funded();
+        PartitionedWallet split = new PartitionedWallet(1).funded();
+        assertEquals(whole.open("bank", "external"), split.open("bank", "external", "striped", true));
+        whole.open("fees", "system");
+        split.open("fees", "system", "striped", true);
+        PartitionedWallet.has(split.transfer("fund-1", "bank", PartitionedWallet.in(1), "10.00"), "from_balance");
+        List<Call> calls = new ArrayList<>();
+        Map<Call, String> lasting = new LinkedHashMap<>();
+        for (int round = 0; round < 3; round++) {
+            if (round > 0) {
+                split.split();
+                for (String id : List.of("bank", "fees")) {
+                    PartitionedWallet.has(split.read(id, ""), "'stripes':" + 2 * round);
+                }
+            }
+            lasting.forEach((read, first) -> assertEquals(first, ask(split, read), read::toString));
+            calls.forEach(call -> assertEquals(outcome(whole, call), outcome(split, call), call::toString));
+            for (int step = 0; step < STEPS; step++) {
+                Call call = PartitionParityProperties.next(random, calls);
+                calls.add(call);
+                assertEquals(outcome(whole, call), outcome(split, call), call::toString);
+            }
+            ofThePast(split).forEach(read -> lasting.put(read, ask(split, read)));
+            explanations(split).forEach(read -> lasting.put(read, ask(split, read)));
+            Stream.of(whole, split).forEach(wallet -> wallet.pass(Duration.ofSeconds(1)));
+            split.checkRest();
+            ACCOUNTS.forEach(id -> assertEquals(funds(whole, id), funds(split, id), id));
+        }
+        lookUps(calls).forEach(read -> assertEquals(payment(whole, read), payment(split, read), read::toString));
+    }
+
     private static Call referenced(Call call, int step) {
         Map<String, Object> fields = new HashMap<>(call.fields());
         if (call.endpoint().equals("POST /v1/transfers") || fields.containsKey("description")) {

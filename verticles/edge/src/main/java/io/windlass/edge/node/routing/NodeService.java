@@ -330,7 +330,7 @@ public final class NodeService implements Service, RunService {
             return;
         }
         HostedGroup group = groups.home(feature);
-        Runnable start = () -> new PackedCall<>(feature, packed, submissions()).start(home, () -> {
+        Runnable start = () -> new PackedCall<>(feature, packed, submissions()).start(this, home, () -> {
             group.admission().leave(packed.count());
             onDone.run();
         });

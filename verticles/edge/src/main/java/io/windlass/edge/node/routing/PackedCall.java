@@ -6,6 +6,7 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.PlannedCommands;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Reply;
@@ -34,12 +35,12 @@ final class PackedCall<S> {
     }
 
     /** Sends the commands; {@code onDone} runs on {@code home}, the caller's mailbox. */
-    void start(Mailbox<Runnable> home, Runnable onDone) {
+    void start(SharedTable.Source edge, Mailbox<Runnable> home, Runnable onDone) {
         if (partitions.size() > 1 && packed.needsOnePartition()) {
             home.put(() -> refuse(packed, Reply.of(Unavailable.SPLITTING), onDone));
             return;
         }
-        Optional<Plan<S>> before = before();
+        Optional<Plan<S>> before = before(edge);
         if (before.isEmpty()) {
             route(home, onDone);
             return;
@@ -128,10 +129,12 @@ final class PackedCall<S> {
     }
 
     @SuppressWarnings("unchecked") // The commands of a feature plan for its own state.
-    private Optional<Plan<S>> before() {
-        return partitions.size() > 1 && packed instanceof PlannedCommands<?> planned
-                ? ((PlannedCommands<S>) planned)
-                        .before(partitions.size(), partitions.get(0).settings().number())
-                : Optional.empty();
+    private Optional<Plan<S>> before(SharedTable.Source edge) {
+        if (partitions.size() > 1 && packed instanceof PlannedCommands<?> planned) {
+            planned.adapt(edge);
+            return ((PlannedCommands<S>) planned)
+                    .before(partitions.size(), partitions.get(0).settings().number());
+        }
+        return Optional.empty();
     }
 }

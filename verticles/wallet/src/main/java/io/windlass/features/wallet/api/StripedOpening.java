@@ -2,6 +2,7 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.OpenAccount;
+import io.windlass.features.wallet.accounts.OpenForStripes;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
@@ -30,9 +31,10 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
         boolean isStriped = opening.kind() != AccountKind.CUSTOMER
                 && !accountId.contains(":")
                 && (request.find(WalletFields.STRIPED).orElse(true) || Catalog.isStriped(request, accountId));
+        boolean isPlanned = isStriped && request.find(WalletFields.STRIPED).orElse(false) && request.writes(5);
         return new Verb.Intent<>(
                 Route.of(opening.tenant(), accountId),
-                opening,
+                isPlanned ? new OpenForStripes(opening) : opening,
                 Optional.empty(),
                 isStriped ? Optional.of(first -> new StripedOpening(opening, first)) : Optional.empty());
     }

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -36,10 +37,19 @@ public record StatementRequest(
     }
 
     public Read<Verb.Asking<Wallets>> read(Request request) {
-        return place().then(place -> Read.good(
-                Catalog.isStriped(request, accountId)
-                        ? new StripedStatement(AccountId.of(tenant, accountId), place, limit)
-                        : Stripes.unlessStriped(tenant, accountId, new Statement(tenant, accountId, place, limit))));
+        return place().then(place -> Read.good(ask(request, place)));
+    }
+
+    /** A statement that began before its account was striped goes on in the home stripe. */
+    private Verb.Asking<Wallets> ask(Request request, StatementCursor place) {
+        Statement plain = new Statement(tenant, accountId, place, limit);
+        boolean namesVersion = place.next() > 0 && (place.next() >>> StripeEvents.SEQUENCE_BITS) == 0;
+        if (namesVersion) {
+            return new Verb.Inquiry<>(Route.of(tenant, accountId), plain);
+        }
+        return Catalog.isStriped(request, accountId)
+                ? new StripedStatement(AccountId.of(tenant, accountId), place, limit)
+                : Stripes.unlessStriped(tenant, accountId, plain);
     }
 
     /** Returns the request's cursor, or that of the first page if it has none. */

@@ -96,8 +96,8 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
             }
             Document settled = new Settled(
                     paid.id(),
-                    Settled.shown(state, paid.from().name(), capture.fromBalance()),
-                    Settled.shown(state, paid.to().name(), capture.toBalance()),
+                    Settled.shown(state, paid.from().name(), capture.fromBalance(), moment),
+                    Settled.shown(state, paid.to().name(), capture.toBalance(), moment),
                     moment,
                     state.scaleOf(paid.currency()));
             Document outcome = outcome(request(), paid, capture.remaining(), state);

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Remark;
+import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletEvent;
@@ -184,8 +185,9 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         @Override
         public Answer answer(Wallets state, Moment moment) {
             Currency money = state.currency(hold.terms().currency());
-            boolean isFromStripe = state.stripes().has(hold.id().account());
-            Optional<Posting> shown = to.filter(account -> !state.stripes().has(state.nameOf(account.handle())));
+            boolean isFromStripe = Settled.wasStriped(state, hold.id().account(), moment);
+            Optional<Posting> shown =
+                    to.filter(account -> !Settled.wasStriped(state, state.nameOf(account.handle()), moment));
             return Answer.done(out -> {
                 out.text("status", "SUCCEEDED");
                 out.text("transaction_id", cause.id().words());

@@ -7,7 +7,9 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Since;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +20,17 @@ import java.util.Set;
  * @param number see {@link #number(long, long)}
  * @param byCode every currency by its code
  * @param striped the names of the striped accounts
+ * @param homeHandles their handles without {@link Stripes#HANDLE_BIT}, ascending
  */
-public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> striped) implements SharedTable {
+public record Catalog(
+        long number,
+        Map<String, Currency> byCode,
+        Set<Id128> striped,
+        @Since(5) List<Long> homeHandles) implements SharedTable {
     public Catalog {
         byCode = Map.copyOf(byCode);
         striped = Set.copyOf(striped);
+        homeHandles = List.copyOf(homeHandles);
     }
 
     /**
@@ -42,7 +50,11 @@ public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> stri
     public static Catalog of(Wallets state) {
         Map<String, Currency> byCode = new HashMap<>();
         state.allCurrencies().forEach(row -> byCode.put(row.code(), row));
-        return new Catalog(state.catalogNumber(), byCode, state.stripes().names());
+        return new Catalog(
+                state.catalogNumber(),
+                byCode,
+                state.stripes().names(),
+                state.stripes().homeHandles());
     }
 
     public static Catalog of(Request request) {

@@ -117,6 +117,9 @@ public final class Heritage {
         IntStream.range(0, Slots.COUNT)
                 .filter(slot -> keeper(fork, parent, slot) == sibling)
                 .forEach(leaving::set);
+        if (fork.partitions() == 2) {
+            state.stripes().beginPlanned(state, parent);
+        }
         departed.reserve();
         for (long number = 1; number <= state.accountCount(); number++) {
             long handle = state.handleAt(number);
@@ -132,6 +135,14 @@ public final class Heritage {
         }
         departed.dropRows();
         state.stripes().spread(fork.first(), fork.partitions());
+    }
+
+    /** Whether an event was logged in a group of one partition that has split since. */
+    boolean isOfSoleAncestor(Moment logged) {
+        return Lineage.generation(logged.partition()) == 0
+                && forks.newest()
+                        .filter(fork -> (fork.partitions() >> fork.generation()) == 1)
+                        .isPresent();
     }
 
     /** The slot of an account's id. */

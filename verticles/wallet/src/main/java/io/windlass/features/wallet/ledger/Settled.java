@@ -26,8 +26,8 @@ public record Settled(CommandId id, long from, long to, Moment moment, int scale
     public static Answer of(Transfer transfer, long from, long to, Wallets state, Moment moment) {
         Settled settled = new Settled(
                 transfer.id(),
-                shown(state, transfer.from().name(), from),
-                shown(state, transfer.to().name(), to),
+                shown(state, transfer.from().name(), from, moment),
+                shown(state, transfer.to().name(), to, moment),
                 moment,
                 state.scaleOf(transfer.currency()));
         return Answer.done(
@@ -40,8 +40,13 @@ public record Settled(CommandId id, long from, long to, Moment moment, int scale
     }
 
     /** The balance that an answer shows of the account {@code name}. */
-    public static long shown(Wallets state, Id128 name, long posted) {
-        return state.stripes().has(name) ? STRIPED : posted;
+    public static long shown(Wallets state, Id128 name, long posted, Moment moment) {
+        return wasStriped(state, name, moment) ? STRIPED : posted;
+    }
+
+    /** Whether an account had stripes at an event, so that a repeated request gets its first answer. */
+    public static boolean wasStriped(Wallets state, Id128 name, Moment moment) {
+        return state.stripes().has(name) && !state.heritage().isOfSoleAncestor(moment);
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The stripes of one partition. A striped account is an ordinary account in every partition, and
@@ -155,6 +156,32 @@ public final class Stripes {
             handles.add(new NamedRow(new Id128(0, stripe.homeHandle()), handle));
         }
         stripes.put(stripe);
+    }
+
+    /** Whether {@link #plan} has room for an account, and lacks it. */
+    public boolean canPlan(long handle) {
+        return handles.count() < COUNT_MAX && local(handle | HANDLE_BIT) == 0;
+    }
+
+    /** Notes an account of the only partition. It has a handle here, and no stripe until the first split. */
+    public void plan(long handle) {
+        handles.add(new NamedRow(new Id128(0, handle), handle));
+    }
+
+    /** Makes stripes of the planned accounts, before the only partition divides its rows. */
+    void beginPlanned(Wallets state, int partition) {
+        for (int row = 0; row < handles.count(); row++) {
+            long handle = handles.wordAt(row, NamedRow.HANDLE);
+            stripes.put(new Stripe(state.nameOf(handle), handle, partition, 1, 1));
+        }
+    }
+
+    /** The handles of the home stripes, ascending. Committed rows only. */
+    List<Long> homeHandles() {
+        return IntStream.range(0, (int) stripes.count())
+                .mapToObj(row -> stripes.at(row).homeHandle())
+                .sorted()
+                .toList();
     }
 
     public Optional<Closing> closing(Id128 name) {

@@ -100,8 +100,8 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
     @Override
     public Answer answer(Wallets state, Moment moment) {
         int scale = state.scaleOf(currency);
-        long fromShown = Settled.shown(state, state.nameOf(from.handle), from.posted);
-        long toShown = Settled.shown(state, state.nameOf(to.handle), to.posted);
+        long fromShown = Settled.shown(state, state.nameOf(from.handle), from.posted, moment);
+        long toShown = Settled.shown(state, state.nameOf(to.handle), to.posted, moment);
         return Answer.done(new Settled(id, fromShown, toShown, moment, scale));
     }
 

@@ -1,0 +1,67 @@
+package io.windlass.features.wallet.accounts;
+
+import io.windlass.features.wallet.ledger.IdClaim;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.memory.Growth;
+import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.RecordEvent;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.rule.Outcome;
+import java.util.List;
+
+/**
+ * Opens an account of a group with one partition, unless it exists, and has the first split stripe it. No later moment
+ * would do: only then does every partition inherit all its ids and the sums of its reversals.
+ */
+@Message(value = 0x0138, format = 5)
+public record OpenForStripes(OpenAccount opening) implements WalletCommand, AddsRows {
+    @Override
+    public Growth growth(Wallets decided) {
+        return opening.growth(decided);
+    }
+
+    @Override
+    public int bytes() {
+        return opening.bytes();
+    }
+
+    @Override
+    public Outcome<Wallets> decide(Wallets state, Moment moment) {
+        Outcome<Wallets> plain = opening.decide(state, moment);
+        long handle = state.find(opening.tenant(), opening.accountId())
+                .map(account -> account.profile().handle())
+                .orElseGet(() -> state.nextHandle(opening.tenant(), opening.accountId()));
+        if (state.heritage().forks().generation() > 0 || !state.stripes().canPlan(handle)) {
+            return plain;
+        }
+        StripesPlanned planned = new StripesPlanned(this, handle);
+        if (plain instanceof Outcome.Logged<Wallets> logged) {
+            return new Outcome.Logged<>(List.of(planned, logged.events().get(0)));
+        }
+        return plain instanceof Outcome.Answered<Wallets> same && same.answer() instanceof Answer.Accepted
+                ? Outcome.logged(planned)
+                : plain;
+    }
+
+    /** The first split will stripe the account with {@code handle}, which exists or is opened by the next event. */
+    @Message(value = 0x01B8, format = 5)
+    public record StripesPlanned(OpenForStripes cause, long handle) implements RecordEvent<Wallets> {
+        @Override
+        public void evolve(Wallets state, Moment moment) {
+            state.stripes().plan(handle);
+            state.decide(IdClaim.complete(Wallets.name(cause.opening.tenant(), cause.opening.accountId()))
+                    .row(moment));
+        }
+
+        @Override
+        public Answer answer(Wallets state, Moment moment) {
+            return state.find(cause.opening.tenant(), cause.opening.accountId())
+                    .map(account -> Answer.done(WalletDocuments.account(state, account, moment)))
+                    .orElseGet(Answer::done);
+        }
+    }
+}
