@@ -204,6 +204,8 @@ groups:
                     # through it; mapped: through a memory mapping
   live:
     partitions: 1   # partitions for leaderboards, each in one partition, at the first write; a split doubles them
+    layout: together # a tenant's Redis keys and single leaderboards share a partition; spread: they use all, as in
+                    # Redis Cluster. The data keeps its first layout for ever
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
                     # that an earlier version created
     writes: direct  # direct, buffered or mapped, as groups.money.writes

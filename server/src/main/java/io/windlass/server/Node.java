@@ -108,6 +108,7 @@ final class Node {
         this.partitions = partitions();
         this.data = new DataGuard(
                 vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onMistake);
+        service.splits().spreadKeys(config.spreadsKeys());
         service.whenMissing(new ClusterGroups(partitions, config.groups(), peers));
         peers.ifPresent(this::join);
         live.join(service, features, partitions);

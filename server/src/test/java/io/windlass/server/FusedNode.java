@@ -103,6 +103,7 @@ public final class FusedNode implements AutoCloseable {
                 plan.redis(),
                 plan.loops(),
                 plan.groups(),
+                plan.spreadsKeys(),
                 plan.segmentBytes(),
                 limits,
                 plan.friends(),

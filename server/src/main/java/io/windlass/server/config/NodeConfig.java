@@ -36,6 +36,7 @@ import java.util.function.Supplier;
  * @param redis where scores are mirrored, if they are
  * @param loops its event loops
  * @param groups its groups of partitions
+ * @param spreadsKeys whether the leaderboards and Redis keys of a tenant are to use all partitions
  * @param segmentBytes the size of a log segment
  * @param limits the bounds of each partition
  * @param friends the times that live positions follow
@@ -61,6 +62,7 @@ public record NodeConfig(
         Optional<RedisSettings> redis,
         EventLoops loops,
         Groups groups,
+        boolean spreadsKeys,
         int segmentBytes,
         Limits limits,
         FriendsConfig friends,
@@ -111,6 +113,8 @@ public record NodeConfig(
                 EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors())
                         .pinned(settings),
                 groups,
+                settings.matching(Setting.GROUPS_LIVE_LAYOUT, "together|spread", "together or spread")
+                        .equals("spread"),
                 segment,
                 limits,
                 FriendsConfig.of(settings),

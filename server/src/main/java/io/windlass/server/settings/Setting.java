@@ -115,6 +115,7 @@ public enum Setting {
     GROUPS_MONEY_PINNING("auto"),
     GROUPS_MONEY_WRITES("direct"),
     GROUPS_LIVE_PARTITIONS("1"),
+    GROUPS_LIVE_LAYOUT("together"),
     GROUPS_LIVE_DAYS("auto"),
     GROUPS_LIVE_WRITES("direct"),
     GROUPS_QUEUE_PARTITIONS("1"),

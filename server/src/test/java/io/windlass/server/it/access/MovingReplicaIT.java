@@ -23,7 +23,8 @@ class MovingReplicaIT {
     @Tag("release")
     @Tag("moves")
     void streamsHistoriesAndSamplesFollowTheirReplicas(@TempDir Path own) throws Exception {
-        try (PlacedNodes moving = new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3")) {
+        try (PlacedNodes moving =
+                new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3", "groups.live.layout=spread")) {
             Client stays = moving.client(3);
             MainFlow.LEADERBOARD.runToEnd(stays, "first");
             MainFlow.METRICS.runToEnd(stays, "first");

@@ -29,11 +29,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The group {@code live} splits under open connections of the Redis port, and under reports to a cluster. */
 class KeySplitIT {
@@ -56,10 +59,11 @@ class KeySplitIT {
     @TempDir
     private Path directory;
 
-    @Test
-    void keysWatchesAndScansGoOn() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"together,+OK", "spread,+OK -CROSSSLOT"})
+    void keysWatchesAndScansGoOn(String layout, String renamed) throws IOException {
         int port = Launch.freePort();
-        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "resp.port=" + port)) {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 1, "resp.port=" + port, "groups.live.layout=" + layout)) {
             Client node = nodes.client(1);
             try (Redis redis = new Redis(port);
                     Redis kept = new Redis(port);
@@ -110,6 +114,11 @@ class KeySplitIT {
                             .forEach(left -> assertTrue(left.matches(":[89][0-9]{3}"), left));
                 }
                 assertEquals(Set.of("+OK"), Set.copyOf(redis.send(each("RENAME g:{u#} {u#}moved"))));
+                assertEquals(
+                        Set.of(renamed.split(" ", -1)),
+                        redis.send(each("RENAME big# big#:new", "RENAME big#:new large")).stream()
+                                .map(reply -> reply.split(" ", 2)[0])
+                                .collect(Collectors.toSet()));
                 long keys = Long.parseLong(redis.send("DBSIZE").substring(1));
                 assertEquals(Set.of(":1"), Set.copyOf(redis.send(each("PEXPIRE h# 1", "PEXPIRE z# 1"))));
                 Await.until(() -> redis.send("DBSIZE").equals(":" + (keys - 2 * KEYS)));

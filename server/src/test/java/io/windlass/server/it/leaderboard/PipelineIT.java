@@ -31,7 +31,12 @@ class PipelineIT {
         List<LocalNode> nodes = new ArrayList<>();
         try {
             for (int id = 0; id < ports.size(); id++) {
-                nodes.add(node(ports.get(id), "node.id=" + id, peers, "groups.live.partitions=2"));
+                nodes.add(node(
+                        ports.get(id),
+                        "node.id=" + id,
+                        peers,
+                        "groups.live.partitions=2",
+                        "groups.live.layout=spread"));
             }
             nodes.forEach(LocalNode::client);
             for (int id = 0; id < ports.size(); id++) {

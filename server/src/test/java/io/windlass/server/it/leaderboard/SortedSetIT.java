@@ -155,7 +155,7 @@ class SortedSetIT {
             String here = Slots.idIn(0, 0, 3);
             String there = Slots.idIn(0, 1, 3);
             windlass.send(List.of("DEL " + here + " " + there, "ZADD " + here + " 1 a"));
-            assertTrue(windlass.send("RENAME " + here + " " + there).startsWith("-CROSSSLOT"));
+            assertEquals("+OK", windlass.send("RENAME " + here + " " + there));
             // an idle partition deletes a key on time
             windlass.send("PEXPIRE w 50");
             Await.until(() -> windlass.send("EXISTS w").equals(":0"));
@@ -249,8 +249,10 @@ class SortedSetIT {
     @Test
     void bracesChooseThePartitionAlsoAfterARestart() throws Exception {
         int port = Launch.freePort();
-        Launch launch =
-                Launch.on(directory.resolve("node")).with("resp.port=" + port).with("groups.live.partitions=4");
+        Launch launch = Launch.on(directory.resolve("node"))
+                .with("resp.port=" + port)
+                .with("groups.live.partitions=4")
+                .with("groups.live.layout=spread");
         List<String> commands = List.of(
                 "ZINCRBY {u1}score 1 a",
                 "ZINCRBY game:{u1}:x 1 a",
@@ -264,6 +266,7 @@ class SortedSetIT {
                     Redis windlass = new Redis(port)) {
                 assertEquals(":" + (round - 1), windlass.send("ZCARD game:{u1}:x"));
                 assertEquals("*2 :1 +OK", windlass.send(commands).get(6));
+                assertTrue(windlass.send("DEL a b c d").startsWith("-CROSSSLOT"));
                 assertEquals("$1 " + 2 * round, windlass.send("ZSCORE sum{u1} a"));
                 node.client().get("/v1/leaderboards/game:%7Bu1%7D:x/users/a").has("/score", Integer.toString(round));
                 node.kill();

@@ -78,6 +78,11 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
     }
 
     @Override
+    public SharedTable.KeyLayout keyLayout(String group) {
+        return published.keyLayout(group);
+    }
+
+    @Override
     public boolean writes(int format) {
         return published.writes(format);
     }

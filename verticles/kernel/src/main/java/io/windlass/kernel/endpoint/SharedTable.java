@@ -12,6 +12,17 @@ public interface SharedTable {
             Unavailable.Reason.REPLICA_BEHIND,
             "this node has not seen a recent change yet: send the same request again");
 
+    /** What an edge knows about the place of a group's keys, apart from its tables. */
+    enum KeyLayout {
+        /** The source is no node. */
+        UNKNOWN,
+        ONE_PARTITION,
+        /** The group has several partitions, or does not exist yet. */
+        ANY_PARTITIONS,
+        /** The owner wants the keys of a tenant in all partitions. */
+        SPREAD
+    }
+
     /** Provides the newest shared tables that an edge knows. */
     interface Source {
         <T extends SharedTable> T shared(Class<T> type);
@@ -19,6 +30,10 @@ public interface SharedTable {
         /** Whether every node reads {@code format}, so that a command may use its layouts. */
         default boolean writes(int format) {
             return true;
+        }
+
+        default KeyLayout keyLayout(String group) {
+            return KeyLayout.UNKNOWN;
         }
     }
 

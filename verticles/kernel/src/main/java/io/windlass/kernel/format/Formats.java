@@ -38,6 +38,15 @@ public final class Formats {
 
     /** The newest format that events are written in. */
     public int inUse() {
+        return read(rows);
+    }
+
+    /** The format that a partition has stored, for the rules of other features. */
+    public static int storedIn(TableSource source) {
+        return source.foreignRows(ROWS).map(Formats::read).orElse(FIRST);
+    }
+
+    private static int read(Rows<InUse> rows) {
         return rows.count() == 0 ? FIRST : (int) rows.word(1, 1);
     }
 

@@ -45,8 +45,15 @@ public final class Division<S> {
     private final List<Estimate<S>> estimates = new ArrayList<>();
     private Optional<IntFunction<Lookup<S, Traffic>>> traffic = Optional.empty();
 
-    private interface Step<S> {
+    /** A change of the rows of a child. */
+    public interface Step<S> {
         void apply(S state, TableSource source, Fork fork);
+    }
+
+    /** Runs a step that the later rules depend on. */
+    public Division<S> prepared(Step<S> step) {
+        steps.add(step);
+        return this;
     }
 
     /** Both children keep all rows: the tables are shared, or append-only, so that foreign rows are never asked for. */

@@ -64,4 +64,9 @@ public final class GroupSplits {
     public void inherit(int parent, int generation) {
         tables.split(parent, Lineage.in(generation, parent));
     }
+
+    /** Sets whether the owner wants a tenant's keys spread over partitions. Call before the node opens. */
+    public void spreadKeys(boolean isWanted) {
+        groups.spreadKeys(isWanted);
+    }
 }

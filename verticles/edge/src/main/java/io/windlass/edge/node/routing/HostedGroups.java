@@ -6,6 +6,7 @@ import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable.KeyLayout;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Reply;
@@ -37,6 +38,7 @@ final class HostedGroups {
     private volatile Map<String, HostedGroup> groups = Map.of();
     private volatile Set<String> held = Set.of();
     private volatile GroupFounder founder = group -> {};
+    private volatile boolean spreadsKeys;
 
     /** A request waiting for its group; one of its two actions runs on the caller's loop. */
     private record Early(String group, Mailbox<Runnable> home, Runnable again, Runnable refusal) {}
@@ -117,6 +119,19 @@ final class HostedGroups {
     /** The partitions of a feature, in order of number; none if its group is not there. */
     List<PartitionVerticle> of(Feature<?> feature) {
         return home(feature).partitions();
+    }
+
+    void spreadKeys(boolean isWanted) {
+        spreadsKeys = isWanted;
+    }
+
+    KeyLayout keyLayout(String group) {
+        if (spreadsKeys) {
+            return KeyLayout.SPREAD;
+        }
+        return groups.getOrDefault(group, HostedGroup.NONE).partitions().size() == 1
+                ? KeyLayout.ONE_PARTITION
+                : KeyLayout.ANY_PARTITIONS;
     }
 
     /** Whether requests to a group need not wait. */

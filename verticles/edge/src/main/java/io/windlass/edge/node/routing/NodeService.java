@@ -51,9 +51,7 @@ public final class NodeService implements Service, RunService {
         this.desks = new Desks(groups, callers, this);
     }
 
-    /**
-     * Starts accepting requests; call when all partitions are ready and their shared tables agree.
-     */
+    /** Starts accepting requests; call when all partitions are ready and their shared tables agree. */
     public void open() {
         open = true;
     }
@@ -175,6 +173,11 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
+    public SharedTable.KeyLayout keyLayout(String group) {
+        return groups.keyLayout(group);
+    }
+
+    @Override
     public boolean writes(int format) {
         return format().inUse() >= format;
     }
@@ -225,18 +228,15 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void callAll(
             Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
-
         Runnable again = () -> callAll(feature, verb, requests, onReplies);
         if (isEarly(feature, again, requests.size(), onReplies)) {
             return;
         }
         ReplyWay<List<Reply>> way = way(requests.size(), onReplies);
-
         way.attempt(() -> {
             List<Read<Verb.Intent<S>>> intents = requests.stream()
                     .map(read -> read.then(verb.reader()::read))
                     .toList();
-
             submitAll(feature, intents, way);
         });
     }

@@ -81,4 +81,14 @@ record FriendRanks(Request asked, List<String> users) implements Request {
     public <T extends SharedTable> T shared(Class<T> type) {
         return asked.shared(type);
     }
+
+    @Override
+    public SharedTable.KeyLayout keyLayout(String group) {
+        return asked.keyLayout(group);
+    }
+
+    @Override
+    public boolean writes(int format) {
+        return asked.writes(format);
+    }
 }

@@ -78,14 +78,19 @@ public final class LeaderboardPacked {
     private static Verb.Inquiry<Leaderboards> handleOf(SharedTable.Source edge, int tenant, String id) {
         KeyRule rule = new KeyHomes(edge).known(id).orElse(KeyRule.COLONS);
         return new Verb.Inquiry<>(
-                rule.route(tenant, id), new FindHandle(tenant, id, rule == KeyRule.TAGS).asQuestion());
+                rule.route(tenant, id),
+                new FindHandle(tenant, id, rule != KeyRule.COLONS, rule == KeyRule.TOGETHER).asQuestion());
     }
 
     private record FindHandle(
-            int tenant, String id, @Since(4) boolean isRoutedByTag) implements Lookup<Leaderboards, Void> {
+            int tenant,
+            String id,
+            @Since(4) boolean isRoutedByTag,
+            @Since(5) boolean isRoutedByTenant) implements Lookup<Leaderboards, Void> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Void> found) {
-            KeyRule rule = isRoutedByTag ? KeyRule.TAGS : KeyRule.COLONS;
+            KeyRule byKey = isRoutedByTag ? KeyRule.TAGS : KeyRule.COLONS;
+            KeyRule rule = isRoutedByTenant ? KeyRule.TOGETHER : byKey;
             return new Finding.Found<>(
                     rule.isStale(state, id)
                             ? SharedTable.STALE

@@ -39,6 +39,7 @@ public final class BoardDivision {
     public static Division<Leaderboards> rules() {
         return Ranges.CHANNELS
                 .divide(new Division<Leaderboards>())
+                .prepared(KeyRule::keepTogether)
                 .awaiting(state -> !state.winners().hasSpreadTallies())
                 .copied(
                         Leaderboards.NAMES,

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.SharedTable.KeyLayout;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
@@ -15,38 +16,72 @@ import io.windlass.kernel.rule.Moment;
 import java.util.Optional;
 
 /**
- * Routes keys by the {@link KeyRule} of their group. A group gets {@link KeyRule#TAGS} unless a released version
- * has stored a key with a tag in it.
+ * Routes keys by the {@link KeyRule} of their group. A lone partition needs no stored rule: edges assume {@link
+ * KeyRule#TOGETHER}, and its split stores that. Otherwise the first write stores one. It is the owner's choice if no
+ * key would have to move, and else the rule of the release that has spread the keys.
  *
  * @param edge may lag behind the partitions
  */
 public record KeyHomes(SharedTable.Source edge) {
-    /** The rule for a key; empty if the edge knows none and the key needs one. */
+    private static final String GROUP = "live";
+    private static final Optional<KeyRule> TOGETHER = Optional.of(KeyRule.TOGETHER);
+
+    /** The rule for a key; empty if the partitions have to tell it. */
     public Optional<KeyRule> known(String key) {
-        return BoardKeys.tag(key).isEmpty()
-                ? Optional.of(KeyRule.COLONS)
-                : Optional.ofNullable(edge.shared(SpreadNames.class)).flatMap(KeyRule::of);
+        return known(key, edge.keyLayout(GROUP));
+    }
+
+    private Optional<KeyRule> known(String key, KeyLayout layout) {
+        SpreadNames table = edge.shared(SpreadNames.class);
+        Optional<KeyRule> stored = table == null ? Optional.empty() : KeyRule.of(table);
+        if (stored.isPresent() || layout == KeyLayout.ANY_PARTITIONS || layout == KeyLayout.SPREAD) {
+            return stored;
+        }
+        if (layout == KeyLayout.ONE_PARTITION && edge.writes(KeyRule.FORMAT)) {
+            return TOGETHER;
+        }
+        return BoardKeys.tag(key).isEmpty() ? Optional.of(KeyRule.COLONS) : Optional.empty();
     }
 
     /** The rule for reading a key. It writes nothing. */
     public Plan.Step<Leaderboards, KeyRule> read(String key) {
         Optional<KeyRule> known = known(key);
-        return known.isPresent()
-                ? Plan.done(known.get())
-                : Plan.read(Route.at(0), new HasTagRule()).map(has -> has ? KeyRule.TAGS : KeyRule.COLONS);
-    }
-
-    /** The rule for writing a key, which it fixes if the group has none. */
-    public Plan.Step<Leaderboards, KeyRule> fix(String key, int partitions) {
-        Optional<KeyRule> known = known(key);
         if (known.isPresent()) {
             return Plan.done(known.get());
         }
-        return hasTaggedKeys(partitions, 1)
-                .then(has -> has
-                        /* These keys keep the old rule by themselves, so a full group can delete them. */
-                        ? KeyRule.COLONS.store().recover(why -> isFull(why) ? read(key) : Plan.refuse(why))
-                        : KeyRule.TAGS.store());
+        return edge.writes(KeyRule.FORMAT)
+                ? Plan.read(Route.at(0), new ReadKeyRule())
+                : Plan.read(Route.at(0), new HasTagRule()).map(has -> has ? KeyRule.TAGS : KeyRule.COLONS);
+    }
+
+    /** The rule for writing a key, which it fixes if the group needs one. */
+    public Plan.Step<Leaderboards, KeyRule> fix(String key, int partitions) {
+        KeyLayout layout = edge.keyLayout(GROUP);
+        boolean isLone = partitions == 1 && layout == KeyLayout.ANY_PARTITIONS;
+        Optional<KeyRule> known = known(key, isLone ? KeyLayout.ONE_PARTITION : layout);
+        if (known.isPresent()) {
+            return Plan.done(known.get());
+        }
+        if (layout == KeyLayout.UNKNOWN || !edge.writes(KeyRule.FORMAT)) {
+            return fixAsReleased(key, partitions);
+        }
+        KeyRule chosen = layout == KeyLayout.SPREAD ? KeyRule.SPREAD : KeyRule.TOGETHER;
+        return partitions == 1
+                ? storeIfRoom(chosen, key)
+                : Plan.readAll(partitions, new HasKeys())
+                        .then(have -> have.contains(true) ? fixAsReleased(key, partitions) : chosen.store());
+    }
+
+    private Plan.Step<Leaderboards, KeyRule> fixAsReleased(String key, int partitions) {
+        return hasTaggedKeys(partitions, 1).then(has -> {
+            KeyRule rule = has ? KeyRule.COLONS : KeyRule.TAGS;
+            return rule.agrees(KeyRule.COLONS, key) ? storeIfRoom(rule, key) : rule.store();
+        });
+    }
+
+    /** For a key that is found without the rule too, so that a full group can delete it. */
+    private Plan.Step<Leaderboards, KeyRule> storeIfRoom(KeyRule rule, String key) {
+        return rule.store().recover(why -> isFull(why) ? read(key) : Plan.refuse(why));
     }
 
     private static boolean isFull(Answer why) {
@@ -87,7 +122,7 @@ public record KeyHomes(SharedTable.Source edge) {
         return partitions -> ofItem instanceof FirstWrite write
                 ? write.homes
                         .fix(write.key, partitions)
-                        .map(rule -> rule == KeyRule.COLONS ? Plan.OK : SharedTable.STALE)
+                        .map(rule -> rule.agrees(KeyRule.COLONS, write.key) ? Plan.OK : SharedTable.STALE)
                 : Plan.done(Plan.OK);
     }
 
@@ -110,6 +145,21 @@ public record KeyHomes(SharedTable.Source edge) {
             return KeyRule.COLONS.isStale(committed, key)
                     ? new Finding.Found<>(SharedTable.STALE)
                     : question.ask(committed, now);
+        }
+    }
+
+    private record ReadKeyRule() implements RowLookup<Leaderboards, KeyRule> {
+        @Override
+        public KeyRule read(Leaderboards state, Moment now) {
+            return KeyRule.of(state).orElse(KeyRule.COLONS);
+        }
+    }
+
+    private record HasKeys() implements RowLookup<Leaderboards, Boolean> {
+        @Override
+        public Boolean read(Leaderboards state, Moment now) {
+            return !state.keys().isEmpty()
+                    || state.index.from(1).anyMatch(row -> !row.rules().isSpread());
         }
     }
 

@@ -175,7 +175,8 @@ public final class Lifecycle {
                 spread.count() + SpreadNames.FIRST,
                 Set.copyOf(spreadNames(row -> true)),
                 Set.copyOf(spreadNames(Leaderboard::isAscending)),
-                spreadNames(Leaderboard::isRanged));
+                spreadNames(Leaderboard::isRanged),
+                KeyRule.of(state).filter(KeyRule::isNew));
     }
 
     private List<Id128> spreadNames(Predicate<Leaderboard> isWanted) {

@@ -5,7 +5,9 @@ import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Since;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,14 +17,24 @@ import java.util.Set;
  * @param names the hashed keys of the leaderboards
  * @param ascending those of them on which the lowest score wins
  * @param ranged those of them that have {@link Ranges}
+ * @param rule the rule of the other keys, if format 4 lacks it
  */
 public record SpreadNames(
         long number,
         Set<Id128> names,
         Set<Id128> ascending,
-        @Since(4) List<Id128> ranged) implements SharedTable {
+        @Since(4) List<Id128> ranged,
+        @Since(5) Optional<KeyRule> rule)
+        implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
+
+    /** A copy in format 4 lacks the newer components. It then tells no route rather than a wrong one. */
+    public SpreadNames {
+        Set<Id128> older = new HashSet<>(names);
+        rule.ifPresent(newer -> older.remove(KeyRule.NAME));
+        names = Set.copyOf(older);
+    }
 
     /** Whether the lowest score wins on the request's spread leaderboard. */
     public static boolean isAscending(Request request) {

@@ -23,7 +23,7 @@ import java.util.function.IntFunction;
 
 /**
  * Sends each partition its lines of a batch as one {@link RunBatch}. A line with keys in several partitions runs after
- * all lines before it, and before all later ones.
+ * all lines before it, and before all later ones; {@link KeyRule#SPREAD} refuses it.
  *
  * @param crossing the refusal of keys that must share a partition and do not
  */
@@ -71,7 +71,8 @@ record BatchPlan(
                 open.clear();
             }
         }
-        if (!watched.isEmpty() && shares.size() > 1 && !batch.lines().isEmpty()) {
+        boolean isOneStep = !watched.isEmpty() || (isTransaction && rule == KeyRule.SPREAD);
+        if (isOneStep && shares.size() > 1 && !batch.lines().isEmpty()) {
             return Plan.refuse(crossing);
         }
         return CommandParts.inTurn(shares.iterator(), this::serve);
@@ -118,6 +119,10 @@ record BatchPlan(
 
     private Step<Leaderboards, Answer> across(int index) {
         Line line = batch.lines().get(index);
+        if (rule == KeyRule.SPREAD
+                && !CommandParts.command(line).keys(line.arguments()).isEmpty()) {
+            return finish(index, Plan.refuse(crossing));
+        }
         List<Line> parts = CommandParts.command(line).parts(line.arguments()).stream()
                 .map(part -> new Line(line.name(), part))
                 .toList();

@@ -20,39 +20,42 @@ final class KeyRoutes {
         return KeyRule.COLONS.route(tenant, key);
     }
 
-    static Verb.Demand<Leaderboards> under(KeyRule rule, Verb.Demand<Leaderboards> demand) {
+    static Verb.Demand<Leaderboards> under(KeyRule rule, int tenant, Verb.Demand<Leaderboards> demand) {
         if (demand instanceof Verb.Planned<Leaderboards> planned) {
-            return new Verb.Planned<>(partitions -> under(rule, planned.plan().begin(partitions)));
+            return new Verb.Planned<>(
+                    partitions -> under(rule, tenant, planned.plan().begin(rule.used(partitions))));
         }
         return demand instanceof Verb.Intent<Leaderboards> intent
-                ? under(rule, intent)
-                : under(rule, (Verb.Inquiry<Leaderboards>) demand);
+                ? under(rule, tenant, intent)
+                : under(rule, tenant, (Verb.Inquiry<Leaderboards>) demand);
     }
 
-    static <T> Plan.Step<Leaderboards, T> under(KeyRule rule, Plan.Step<Leaderboards, T> step) {
+    static <T> Plan.Step<Leaderboards, T> under(KeyRule rule, int tenant, Plan.Step<Leaderboards, T> step) {
         if (!(step instanceof Plan.Pending<Leaderboards, T> pending)) {
             return step;
         }
         Plan.Action<Leaderboards> action = pending.action();
         if (action instanceof Plan.Submit<Leaderboards> submit) {
-            action = new Plan.Submit<>(under(rule, submit.intent()));
+            action = new Plan.Submit<>(under(rule, tenant, submit.intent()));
         } else if (action instanceof Plan.Ask<Leaderboards> ask) {
-            action = new Plan.Ask<>(
-                    ask.inquiries().stream().map(one -> under(rule, one)).toList());
+            action = new Plan.Ask<>(ask.inquiries().stream()
+                    .map(one -> under(rule, tenant, one))
+                    .toList());
         }
-        return new Plan.Pending<>(action, answer -> under(rule, pending.next().apply(answer)));
+        return new Plan.Pending<>(
+                action, answer -> under(rule, tenant, pending.next().apply(answer)));
     }
 
-    private static Verb.Intent<Leaderboards> under(KeyRule rule, Verb.Intent<Leaderboards> intent) {
-        return new Verb.Intent<>(under(rule, intent.route()), intent.command());
+    private static Verb.Intent<Leaderboards> under(KeyRule rule, int tenant, Verb.Intent<Leaderboards> intent) {
+        return new Verb.Intent<>(under(rule, tenant, intent.route()), intent.command());
     }
 
-    private static Verb.Inquiry<Leaderboards> under(KeyRule rule, Verb.Inquiry<Leaderboards> inquiry) {
-        return new Verb.Inquiry<>(under(rule, inquiry.route()), inquiry.question());
+    private static Verb.Inquiry<Leaderboards> under(KeyRule rule, int tenant, Verb.Inquiry<Leaderboards> inquiry) {
+        return new Verb.Inquiry<>(under(rule, tenant, inquiry.route()), inquiry.question());
     }
 
-    private static Route under(KeyRule rule, Route route) {
-        return route.target() == Route.Target.IDS ? rule.route(route.tenant(), route.ids()) : route;
+    private static Route under(KeyRule rule, int tenant, Route route) {
+        return route.target() == Route.Target.IDS || rule == KeyRule.TOGETHER ? rule.route(tenant, route.ids()) : route;
     }
 
     static boolean isCrossing(Answer answer) {

@@ -47,19 +47,20 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
     default Read<Verb.Demand<Leaderboards>> read(
             SharedTable.Source edge, RespCommand<Leaderboards> command, int tenant, List<String> arguments) {
         Read<Verb.Demand<Leaderboards>> read = command.read(tenant, arguments);
-        /* A command of several keys is served in a batch. */
-        if (arguments.isEmpty() || BoardKeys.tag(arguments.get(0)).isEmpty()) {
+        if (!(read instanceof Read.Good<Verb.Demand<Leaderboards>> good)) {
             return read;
         }
+        /* A command of several keys is served in a batch. So is a write that has become a plan. */
+        String key = arguments.isEmpty() ? "" : arguments.get(0);
         KeyHomes homes = new KeyHomes(edge);
-        String key = arguments.get(0);
         Optional<KeyRule> known = homes.known(key);
-        /* So is a write that has become a plan. */
-        return read.then(demand -> Read.good(
-                known.isPresent()
-                        ? KeyRoutes.under(known.get(), demand)
-                        : new Verb.Planned<>(partitions -> homes.read(key)
-                                .then(rule -> KeyRoutes.under(rule, CommandParts.steps(demand, partitions))))));
+        if (known.isEmpty()) {
+            return Read.good(new Verb.Planned<>(partitions -> homes.read(key)
+                    .then(rule -> CommandParts.steps(KeyRoutes.under(rule, tenant, good.value()), partitions))));
+        }
+        return BoardKeys.tag(key).isEmpty() && known.get() != KeyRule.TOGETHER
+                ? read
+                : Read.good(KeyRoutes.under(known.get(), tenant, good.value()));
     }
 
     @Override
@@ -71,7 +72,7 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
                                 keys,
                                 key -> new KeyHomes(edge)
                                         .fix(key, partitions)
-                                        .then(rule -> KeyRoutes.under(rule, new KeySteps(tenant, key).watch())))
+                                        .then(rule -> KeyRoutes.under(rule, tenant, new KeySteps(tenant, key).watch())))
                         .map(all -> {
                             all.forEach(found);
                             return Plan.OK;
@@ -97,10 +98,10 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
             Answer crossing = rule == KeyRule.COLONS && !tagged.isEmpty()
                     ? BatchPlan.TAGS_IGNORED
                     : Answer.rejected(KeyRejection.CROSS_SLOT);
-            BatchPlan plan = new BatchPlan(batch, isTransaction, rule, crossing, partitions, served);
+            BatchPlan plan = new BatchPlan(batch, isTransaction, rule, crossing, rule.used(partitions), served);
             return isTransaction && KeyRoutes.partsFamily(rule, batch.tenant(), keys, partitions)
                     ? Plan.refuse(crossing)
-                    : KeyRoutes.under(rule, plan.begin());
+                    : KeyRoutes.under(rule, batch.tenant(), plan.begin());
         });
     }
 }

@@ -18,6 +18,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.endpoint.SharedTable.KeyLayout;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Braces choose the partition of a key, unless a released version has stored such keys. */
+/** A tenant's keys share a partition, unless the owner or a released version has spread them. */
 class KeyRuleTest {
     private static final int PARTITIONS = 4;
     private static final List<String> KEYS = List.of("u1", "{u1}score", "game:{u1}:x", "{u1}:y", "a{u1}{u2}", "b{u1}");
@@ -55,9 +56,14 @@ class KeyRuleTest {
     private final CalledGroup<Leaderboards> group =
             CalledGroup.of(feature, PARTITIONS).withSpreadPlans();
     private final List<WatchedKey> watches = new ArrayList<>();
-    private SharedTable.Source edge = new Edge(group);
+    private SharedTable.Source edge = new Edge(group, KeyLayout.UNKNOWN);
 
-    private record Edge(CalledGroup<Leaderboards> group) implements SharedTable.Source {
+    private record Edge(CalledGroup<Leaderboards> group, KeyLayout layout) implements SharedTable.Source {
+        @Override
+        public KeyLayout keyLayout(String name) {
+            return layout;
+        }
+
         @Override
         public <T extends SharedTable> T shared(Class<T> type) {
             return type.cast(group.partitions().get(0).shared());
@@ -68,6 +74,43 @@ class KeyRuleTest {
     @CsvSource({"a{b}c,b", "a{b}{c},b", "a{{b}}c,{b", "}a{b},b", "a{}{b},", "a{b,", "a}b{,"})
     void aTagIsThatOfRedisCluster(String key, String tag) {
         assertEquals(Optional.ofNullable(tag), BoardKeys.tag(key));
+    }
+
+    @Test
+    void aNewGroupKeepsTheKeysOfATenantTogetherOnEveryPort() {
+        edge = new Edge(group, KeyLayout.ANY_PARTITIONS);
+        send("ZADD game:{u1} 1 a");
+        edge = new Edge(group, KeyLayout.SPREAD);
+        watch(List.of("a", "b", "c"));
+
+        assertEquals("1 1 2", exec("RENAMENX game:{u1} game:all", "ZUNIONSTORE u1 1 game:all", "DBSIZE"));
+        assertEquals("2", send("DBSIZE"));
+        assertEquals(2, report("u1"));
+        assertEquals(Set.of(Slots.partitionIndex((int) slotOfHandle("u1"), PARTITIONS)), holders("game:all"));
+        edge = new NoTables();
+        assertEquals("1", exec("RENAMENX u1 {u2}"));
+    }
+
+    @Test
+    void keysThatTheOwnerSpreadsRefuseWhateverCrossesPartitions() {
+        edge = new Edge(group, KeyLayout.SPREAD);
+        send("ZADD u1 1 a");
+
+        assertEquals("cross-slot {}", exec("ZADD game 1 a", "DEL u1"));
+        assertEquals("cross-slot {}", exec("ZUNIONSTORE game 1 u1"));
+        assertEquals("cross-slot {}", exec("DEL game u1"));
+        assertEquals("1 1", exec("ZUNIONSTORE game:{u1} 1 u1", "DEL u1"));
+        assertEquals("1", send("DBSIZE"));
+    }
+
+    @Test
+    void keysThatAReleaseHasSpreadStayReachable() {
+        sendAsReleased("ZADD game 1 a");
+        sendAsReleased("ZADD u1 1 a");
+        edge = new Edge(group, KeyLayout.ANY_PARTITIONS);
+
+        assertEquals("1 1", send("ZCARD game") + " " + send("ZCARD u1"));
+        assertEquals("2 2", exec("ZINCRBY game 1 a", "ZINCRBY u1 1 a"));
     }
 
     @Test
