@@ -52,7 +52,8 @@ record NewBoard(
         if (isSpread && isOutside) {
             return Read.bad(FieldType.INVALID_FIELD, "backend", "backend redis needs partition single");
         }
-        RankedBy apart = isSpread ? RankedBy.ALL_PARTITIONS : RankedBy.PARTITION;
+        RankedBy spread = request.writes(5) ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS;
+        RankedBy apart = isSpread ? spread : RankedBy.PARTITION;
         RankedBy by = isOutside ? RankedBy.ENGINE : apart;
         Tie ties = tie.orElse(by == RankedBy.PARTITION ? Rules.USUAL.tie() : Tie.SHARED);
         if (by != RankedBy.PARTITION && ties != Tie.SHARED) {

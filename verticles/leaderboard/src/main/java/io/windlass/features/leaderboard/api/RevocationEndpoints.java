@@ -14,7 +14,6 @@ import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
@@ -113,7 +112,7 @@ public final class RevocationEndpoints {
 
     private static Verb.Inquiry<Leaderboards> inquiry(Request request, Question<Leaderboards> question) {
         return SpreadNames.has(request)
-                ? new Verb.Inquiry<>(Route.of(request.tenant(), request.get(LeaderboardFields.USER_PATH)), question)
+                ? new Verb.Inquiry<>(SpreadNames.home(request, request.get(LeaderboardFields.USER_PATH)), question)
                 : new KeyHomes(request).inquiry(request.tenant(), request.get(LeaderboardFields.ID), question);
     }
 }

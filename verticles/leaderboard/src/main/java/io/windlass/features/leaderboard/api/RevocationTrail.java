@@ -14,7 +14,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -153,7 +152,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
                 || (row.rules().isSpread()
                         && state.forks
                                 .newest()
-                                .filter(fork -> sequence <= fork.sequence() && !fork.owns(Route.of(row.tenant(), user)))
+                                .filter(fork -> sequence <= fork.sequence() && !fork.owns(row.home(user)))
                                 .isPresent());
     }
 }

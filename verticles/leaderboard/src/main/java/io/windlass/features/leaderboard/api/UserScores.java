@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.base.wire.Hashes;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
@@ -24,6 +25,7 @@ import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.EndUser;
 import io.windlass.kernel.record.RecordEndpoint;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
@@ -62,7 +64,14 @@ final class UserScores {
 
     /** A score, or only the name of a player whose scores were all revoked. */
     private record SeasonScore(
-            int partition, long board, Player player, long season, boolean isSpread, Held held, Profile profile)
+            int partition,
+            long board,
+            Player player,
+            long season,
+            boolean isSpread,
+            Held held,
+            Profile profile,
+            @Since(5) boolean hashesWholeIds)
             implements Document {
         PlayerCommand removal() {
             return held.isNothing()
@@ -72,9 +81,10 @@ final class UserScores {
 
         /** A name without a score does not tell its user, so both children of a split have kept it. */
         boolean counts(int partitions) {
+            RankedBy by = hashesWholeIds ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS;
             return !isSpread
                     || !held.isNothing()
-                    || Route.of(player.tenant(), player.user())
+                    || by.home(player.tenant(), player.user())
                                     .partition(partitions)
                                     .orElseThrow()
                             == partition;
@@ -125,7 +135,8 @@ final class UserScores {
                         season.ordinal(),
                         board.rules().isSpread(),
                         state.past.held(then, player).orElse(Held.NOTHING),
-                        state.past.profile(then, player));
+                        state.past.profile(then, player),
+                        board.hashesWholeIds());
             });
             List<SeasonScore> held =
                     all.stream().filter(one -> !one.held.isNothing()).toList();

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.board;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
@@ -93,7 +94,7 @@ public record Leaderboard(
 
         /** Whether members are distributed over all partitions by user id. */
         public boolean isSpread() {
-            return by == RankedBy.ALL_PARTITIONS;
+            return by == RankedBy.ALL_PARTITIONS || by == RankedBy.WHOLE_IDS;
         }
 
         /** Whether a single partition stores and ranks all members. */
@@ -176,6 +177,15 @@ public record Leaderboard(
     /** Whether the lowest score wins. */
     public boolean isAscending() {
         return (flags & ASCENDING) != 0;
+    }
+
+    /** The partition of a member, if the leaderboard is spread. */
+    public Route home(String user) {
+        return rules.by.home(tenant, user);
+    }
+
+    public boolean hashesWholeIds() {
+        return rules.by == RankedBy.WHOLE_IDS;
     }
 
     public boolean isRanged() {

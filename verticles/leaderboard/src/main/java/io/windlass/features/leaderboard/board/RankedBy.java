@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.board;
 
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCodes;
 
@@ -7,10 +8,12 @@ import io.windlass.kernel.record.StoredCodes;
 public enum RankedBy implements StoredCode {
     /** The single partition that stores all members. */
     PARTITION(0),
-    /** All partitions together; members are distributed by user id. */
+    /** All partitions together; members are distributed by their ids up to the first colon. */
     ALL_PARTITIONS(1),
     /** An external engine, to which all scores are forwarded. */
-    ENGINE(2);
+    ENGINE(2),
+    /** All partitions together; members are distributed by their whole ids. Since format 5. */
+    WHOLE_IDS(3);
 
     static final StoredCodes<RankedBy> CODES = StoredCodes.of(RankedBy.class);
 
@@ -18,6 +21,11 @@ public enum RankedBy implements StoredCode {
 
     RankedBy(int code) {
         this.code = code;
+    }
+
+    /** The partition of a member of a spread leaderboard. */
+    public Route home(int tenant, String user) {
+        return Route.of(tenant, this == WHOLE_IDS ? user.replace(':', ';') : user);
     }
 
     @Override

@@ -134,7 +134,7 @@ public final class BoardDivision {
     }
 
     private void divide(Leaderboard board, Score score) {
-        Route user = Route.of(board.tenant(), state.userOf(score));
+        Route user = board.home(state.userOf(score));
         if (board.isTwin() ? !state.ranges.holds(board, score) : !fork.takes(user)) {
             state.profiles().removeName(new Profiles.Holder(board.number(), board.nameKey(score.member())));
             state.purge(score);

@@ -176,7 +176,8 @@ public final class Lifecycle {
                 Set.copyOf(spreadNames(row -> true)),
                 Set.copyOf(spreadNames(Leaderboard::isAscending)),
                 spreadNames(Leaderboard::isRanged),
-                KeyRule.of(state).filter(KeyRule::isNew));
+                KeyRule.of(state).filter(KeyRule::isNew),
+                spreadNames(Leaderboard::hashesWholeIds));
     }
 
     private List<Id128> spreadNames(Predicate<Leaderboard> isWanted) {

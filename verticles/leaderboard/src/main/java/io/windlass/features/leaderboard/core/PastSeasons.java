@@ -14,7 +14,6 @@ import io.windlass.features.leaderboard.score.OutsideScan;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.Season;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -84,7 +83,7 @@ public final class PastSeasons {
 
     Optional<ArchivedScore> archived(Leaderboard board, Player player) {
         return archive.find(board.season())
-                .filter(season -> season.stage() != Stage.DIVIDING || isOwn(player))
+                .filter(season -> season.stage() != Stage.DIVIDING || isOwn(board, player))
                 .flatMap(season -> archive.score(season, board.member(player)));
     }
 
@@ -145,7 +144,7 @@ public final class PastSeasons {
         Leaderboard board = boardOf(season).orElseThrow();
         for (ArchivedScore score : scores) {
             Player player = Player.of(board.tenant(), state.idOf(board), score.user());
-            if (!isOwn(player)) {
+            if (!isOwn(board, player)) {
                 state.profiles().remove(board, player);
             } else if (!archive.gapRows.contains(board.member(player))) {
                 restore(season, player, score);
@@ -159,8 +158,8 @@ public final class PastSeasons {
                         : ArchivedSeason.begin(season.season(), season.leaderboard(), sequence));
     }
 
-    private boolean isOwn(Player player) {
-        return state.forks.newest().orElseThrow().takes(Route.of(player.tenant(), player.user()));
+    private boolean isOwn(Leaderboard board, Player player) {
+        return state.forks.newest().orElseThrow().takes(board.home(player.user()));
     }
 
     /** Takes a past season with its twin out of its leaderboard, and leaves their rows to {@link SeasonSteps}. */

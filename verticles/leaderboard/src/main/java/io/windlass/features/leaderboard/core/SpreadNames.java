@@ -2,7 +2,9 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Since;
 import java.util.HashSet;
@@ -18,13 +20,15 @@ import java.util.Set;
  * @param ascending those of them on which the lowest score wins
  * @param ranged those of them that have {@link Ranges}
  * @param rule the rule of the other keys, if format 4 lacks it
+ * @param byWholeIds the leaderboards with {@link RankedBy#WHOLE_IDS}, which {@code names} leaves out
  */
 public record SpreadNames(
         long number,
         Set<Id128> names,
         Set<Id128> ascending,
         @Since(4) List<Id128> ranged,
-        @Since(5) Optional<KeyRule> rule)
+        @Since(5) Optional<KeyRule> rule,
+        @Since(5) List<Id128> byWholeIds)
         implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
@@ -33,6 +37,7 @@ public record SpreadNames(
     public SpreadNames {
         Set<Id128> older = new HashSet<>(names);
         rule.ifPresent(newer -> older.remove(KeyRule.NAME));
+        byWholeIds.forEach(older::remove);
         names = Set.copyOf(older);
     }
 
@@ -44,8 +49,14 @@ public record SpreadNames(
 
     /** Whether the request's leaderboard is spread. */
     public static boolean has(Request request) {
+        SpreadNames table = request.shared(SpreadNames.class);
+        return table.names.contains(name(request)) || table.byWholeIds.contains(name(request));
+    }
 
-        return request.shared(SpreadNames.class).names().contains(name(request));
+    /** The partition of a member of the request's spread leaderboard. */
+    public static Route home(Request request, String user) {
+        boolean isWhole = request.shared(SpreadNames.class).byWholeIds.contains(name(request));
+        return (isWhole ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS).home(request.tenant(), user);
     }
 
     public static boolean isRanged(Request request) {

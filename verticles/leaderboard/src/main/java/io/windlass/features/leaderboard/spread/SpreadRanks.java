@@ -158,7 +158,7 @@ public final class SpreadRanks {
 
     /** A user's entry with its rank, if the user has a score. */
     Step<Leaderboards, Optional<Entry>> entry(String user) {
-        return query.read(Route.of(request.tenant(), user), new SpreadReaders.ReadAmong(List.of(player(user))))
+        return query.read(SpreadNames.home(request, user), new SpreadReaders.ReadAmong(List.of(player(user))))
                 .then(this::rank)
                 .map(found -> found.stream().findFirst());
     }

@@ -70,7 +70,7 @@ public final class SpreadWrites {
         if (!SpreadNames.has(request)) {
             return new KeyHomes(request).intent(request.tenant(), request.get(LeaderboardFields.ID), command);
         }
-        Route home = Route.of(request.tenant(), user);
+        Route home = SpreadNames.home(request, user);
 
         Plan<Leaderboards> plan = partitions -> Plan.submit(home, command).then(answer -> {
             SpreadRanks ranks = new SpreadRanks(request, season, partitions);
