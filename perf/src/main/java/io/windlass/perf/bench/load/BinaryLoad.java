@@ -1,11 +1,11 @@
 package io.windlass.perf.bench.load;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.vertx.core.Future;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.client.Account;
 import io.windlass.edge.client.Client;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Sends transfers over the binary protocol, either as packed frames or as single transfers that the

@@ -10,7 +10,9 @@ public interface PlannedCommands<S> {
      *
      * @param first the number of the group's lowest partition
      */
-    Optional<Plan<S>> before(int partitions, int first);
+    default Optional<Plan<S>> before(int partitions, int first) {
+        return Optional.empty();
+    }
 
     /** Adapts the commands to the tables that the edge knows, ahead of {@link #before}. */
     default void adapt(SharedTable.Source edge) {}

@@ -58,6 +58,11 @@ public final class LeaderboardPacked {
         return (int) (handle >>> NUMBER_BITS);
     }
 
+    /** The handle with this slot, and the number of {@code handle}. */
+    static long inSlot(long slot, long handle) {
+        return slot << NUMBER_BITS | (handle & NUMBER_MASK);
+    }
+
     /** Resolves a handle; empty if it is unknown or belongs to another tenant. */
     static Optional<Leaderboard> find(Leaderboards state, int tenant, long handle) {
         return state.numbered(handle & NUMBER_MASK).filter(row -> row.tenant() == tenant && !row.isDeleted());
@@ -106,7 +111,7 @@ public final class LeaderboardPacked {
             return Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         return Answer.done(out -> {
-            out.number("handle", slot << NUMBER_BITS | row.number());
+            out.number("handle", inSlot(slot, row.number()));
             out.number("detail", 0);
         });
     }

@@ -4,8 +4,11 @@ import static io.windlass.base.wire.LittleEndian.u8;
 
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
+import io.windlass.base.wire.LittleEndian;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.BoardHolders;
+import io.windlass.features.leaderboard.core.KeyHomes;
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -16,6 +19,8 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.PlannedCommands;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -37,7 +42,7 @@ import java.util.Optional;
  *
  * <p>In a result, the first number is the score, the second the sub-score.
  */
-final class PackedScores extends PackedBytes<Leaderboards> {
+final class PackedScores extends PackedBytes<Leaderboards> implements PlannedCommands<Leaderboards> {
 
     /** The estimated memory per command, including its result and decoded objects. */
     private static final int COMMAND_BYTES = 640;
@@ -80,6 +85,18 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     public Optional<Holder> holder(Leaderboards state, int index) {
         return board(state, word(index, ScoreLayout.BOARD_AT))
                 .map(found -> BoardHolders.LEADERBOARD.of(caller().tenant(), found.id));
+    }
+
+    /** A handle from an earlier format has the slot of its id, also if a split has kept its tenant together. */
+    @Override
+    public void adapt(SharedTable.Source edge) {
+        if (new KeyHomes(edge).known("").equals(Optional.of(KeyRule.TOGETHER))) {
+            long slot = KeyRule.TOGETHER.slot(caller().tenant(), "");
+            for (int index = 0; index < count(); index++) {
+                long handle = LeaderboardPacked.inSlot(slot, word(index, ScoreLayout.BOARD_AT));
+                LittleEndian.u64(bytes(), index * ScoreLayout.BYTES + ScoreLayout.BOARD_AT, handle);
+            }
+        }
     }
 
     @Override

@@ -100,9 +100,14 @@ public final class BoardDivision {
         }
     }
 
+    /** The rule that a split in format 5 would go by, see {@link KeyRule#keepTogether}. */
+    private static KeyRule ruleAfter(Leaderboards state, Fork fork) {
+        return KeyRule.of(state).orElse(fork.partitions() == 2 ? KeyRule.TOGETHER : KeyRule.COLONS);
+    }
+
     private static boolean takesKey(Leaderboards state, int place, Fork fork) {
         var row = state.keys().at(place);
-        return fork.takes(route(state, row.tenant(), row.id()));
+        return fork.takes(ruleAfter(state, fork).route(row.tenant(), row.id()));
     }
 
     private static boolean takesScore(Leaderboards state, int place, Fork fork) {
@@ -112,8 +117,8 @@ public final class BoardDivision {
                 .flatMap(state::numbered)
                 .filter(board -> !board.isDeleted())
                 .map(board -> board.rules().isSpread()
-                        ? Route.of(board.tenant(), state.userOf(score))
-                        : home(state, board.number()))
+                        ? board.home(state.userOf(score))
+                        : ruleAfter(state, fork).route(board.tenant(), state.idOf(board)))
                 .filter(fork::takes)
                 .isPresent();
     }

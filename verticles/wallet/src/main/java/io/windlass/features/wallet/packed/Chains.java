@@ -7,7 +7,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.packed.PackedCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,7 +169,6 @@ final class Chains {
         }
         return round;
     }
-
 
     private boolean crosses(int index) {
         return batch.partition(index, partitions) == PackedCommands.SEVERAL;

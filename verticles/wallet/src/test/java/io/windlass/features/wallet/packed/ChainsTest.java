@@ -68,7 +68,6 @@ class ChainsTest {
             return Wallets.name(0, all.get(index).to);
         }
 
-
         @Override
         public long amount(int index) {
             return all.get(index).cents;
