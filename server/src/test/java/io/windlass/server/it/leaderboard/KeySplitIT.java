@@ -113,12 +113,7 @@ class KeySplitIT {
                     redis.send(each("TTL h#", "TTL z#"))
                             .forEach(left -> assertTrue(left.matches(":[89][0-9]{3}"), left));
                 }
-                assertEquals(Set.of("+OK"), Set.copyOf(redis.send(each("RENAME g:{u#} {u#}moved"))));
-                assertEquals(
-                        Set.of(renamed.split(" ", -1)),
-                        redis.send(each("RENAME big# big#:new", "RENAME big#:new large")).stream()
-                                .map(reply -> reply.split(" ", 2)[0])
-                                .collect(Collectors.toSet()));
+                assertRenames(redis, renamed);
                 long keys = Long.parseLong(redis.send("DBSIZE").substring(1));
                 assertEquals(Set.of(":1"), Set.copyOf(redis.send(each("PEXPIRE h# 1", "PEXPIRE z# 1"))));
                 Await.until(() -> redis.send("DBSIZE").equals(":" + (keys - 2 * KEYS)));
@@ -234,5 +229,14 @@ class KeySplitIT {
         });
         receiver.start();
         return receiver;
+    }
+
+    private static void assertRenames(Redis redis, String renamed) throws IOException {
+        assertEquals(Set.of("+OK"), Set.copyOf(redis.send(each("RENAME g:{u#} {u#}moved"))));
+        assertEquals(
+                Set.of(renamed.split(" ", -1)),
+                redis.send(each("RENAME big# big#:new", "RENAME big#:new large")).stream()
+                        .map(reply -> reply.split(" ", 2)[0])
+                        .collect(Collectors.toSet()));
     }
 }

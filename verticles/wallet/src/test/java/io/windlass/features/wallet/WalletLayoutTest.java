@@ -166,6 +166,18 @@ class WalletLayoutTest {
                         0,
                         new TransferRefused.Party(0, "alice"),
                         new TransferRefused.Party(0, "bob")));
+        samples.putAll(withoutMoney(metadata));
+        samples.putAll(crossings());
+        samples.putAll(orders());
+        samples.putAll(archival());
+        samples.putAll(HoldSamples.all());
+        samples.putAll(withDetails());
+        samples.putAll(StepSamples.all());
+        return samples;
+    }
+
+    private static Map<String, Event<Wallets>> withoutMoney(Metadata metadata) {
+        Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("CurrencyRegistered", new CurrencyEvent.CurrencyRegistered(2, 165, 3, "POINT", "Point"));
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));
         samples.put(
@@ -178,12 +190,6 @@ class WalletLayoutTest {
         samples.put("VersionsSkipped", new VersionGaps.VersionsSkipped(new VersionGaps.SkipVersions(0x11), 0x12));
         OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
         samples.put("StripesPlanned", new OpenForStripes.StripesPlanned(new OpenForStripes(bank), 0x66));
-        samples.putAll(crossings());
-        samples.putAll(orders());
-        samples.putAll(archival());
-        samples.putAll(HoldSamples.all());
-        samples.putAll(withDetails());
-        samples.putAll(StepSamples.all());
         return samples;
     }
 
