@@ -114,9 +114,7 @@ class KeySplitIT {
                             .forEach(left -> assertTrue(left.matches(":[89][0-9]{3}"), left));
                 }
                 assertRenames(redis, renamed);
-                long keys = Long.parseLong(redis.send("DBSIZE").substring(1));
-                assertEquals(Set.of(":1"), Set.copyOf(redis.send(each("PEXPIRE h# 1", "PEXPIRE z# 1"))));
-                Await.until(() -> redis.send("DBSIZE").equals(":" + (keys - 2 * KEYS)));
+                assertKeysExpire(redis);
             }
         }
     }
@@ -238,5 +236,11 @@ class KeySplitIT {
                 redis.send(each("RENAME big# big#:new", "RENAME big#:new large")).stream()
                         .map(reply -> reply.split(" ", 2)[0])
                         .collect(Collectors.toSet()));
+    }
+
+    private static void assertKeysExpire(Redis redis) throws IOException {
+        long keys = Long.parseLong(redis.send("DBSIZE").substring(1));
+        assertEquals(Set.of(":1"), Set.copyOf(redis.send(each("PEXPIRE h# 1", "PEXPIRE z# 1"))));
+        Await.until(() -> redis.send("DBSIZE").equals(":" + (keys - 2 * KEYS)));
     }
 }
