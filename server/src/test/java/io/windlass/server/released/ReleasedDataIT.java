@@ -50,7 +50,7 @@ class ReleasedDataIT {
 
     @Test
     void theFirstFormatReadsAsItDid() throws IOException {
-        compare("/released/format-1", Launch.on(data), (path, answer) -> answer);
+        compare("/released/format-1", at("2026-12-22 05:00:00"), (path, answer) -> answer);
     }
 
     @Test
