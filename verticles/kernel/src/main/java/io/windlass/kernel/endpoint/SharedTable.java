@@ -12,7 +12,7 @@ public interface SharedTable {
             Unavailable.Reason.REPLICA_BEHIND,
             "this node has not seen a recent change yet: send the same request again");
 
-    /** What an edge knows about the place of a group's keys, apart from its tables. */
+    /** The layout of a group's keys, as an edge knows it apart from its tables. */
     enum KeyLayout {
         /** The source is no node. */
         UNKNOWN,

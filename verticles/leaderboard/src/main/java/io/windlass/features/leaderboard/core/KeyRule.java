@@ -78,7 +78,7 @@ public enum KeyRule {
         return routed(key).equals(other.routed(key));
     }
 
-    /** How many of a group's partitions may have keys of one tenant. */
+    /** The number of a group's partitions that may have keys of one tenant. */
     public int used(int partitions) {
         return this == TOGETHER ? 1 : partitions;
     }

@@ -47,7 +47,7 @@ final class HalfPosted {
     private final Map<Integer, Frontier> frontiers = new HashMap<>();
     private int stretches;
 
-    /** How far back the log of the partition at {@code index} has been read. */
+    /** The oldest place that has been read in the log of the partition at {@code index}. */
     private record Frontier(int index, long next, long sinceNanos) {}
 
     HalfPosted(PrefixSum sum, List<Moment> cut) {
