@@ -156,8 +156,8 @@ public interface Fact {
             Violation.unless(version == 1 || type >>> 8 == PAYMENT, "an event has another version than 1");
             long hash = Hashes.hash64(bytes, start, length);
             byte[] body = Arrays.copyOfRange(bytes, source.position(), start + length);
-            Fact fact = type == StepFacts.COMPACT
-                    ? StepFacts.compact(new Source(body), accountIds)
+            Fact fact = type == StepFacts.COMPACT || type == StepFacts.QUEUED
+                    ? StepFacts.compact(type, new Source(body), accountIds)
                     : one(type, new Source(body));
             if (fact instanceof Opened opened) {
                 accountIds.put(opened.handle(), opened.accountId());

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 public final class Settlement {
     private static final Set<String> OPEN = Set.of(
             "open-transfers",
+            "open-run-pages",
             "open-groups",
             "decided-transfers",
             "tried-holds",

@@ -147,4 +147,11 @@ public final class Source {
         }
         return items;
     }
+
+    /** Passes over {@code count} bytes, and returns their offset. */
+    public int skip(int count) {
+        int at = position();
+        position(at + count);
+        return at;
+    }
 }

@@ -50,6 +50,11 @@ public final class RunPeers {
         int opened = event.isBeginning() ? 1 : event.begun() != 0 ? -1 : 0;
         long sent = event.receiver() == 0 ? 0 : moment.sequence();
         long received = event.isBeginning() ? 0 : cause;
+        record(partition, sent, received, opened);
+    }
+
+    /** The same for an encoded event: the sequences that it sends and takes, or 0, and its change of open commands. */
+    public void record(int partition, long sent, long received, int opened) {
         if (!peers.contains(Key.of(partition))) {
             peers.add(new RunPeer(partition, sent, received, opened));
             return;

@@ -15,12 +15,14 @@ public final class EncodedEvents {
 
     private final byte[] bytes;
     private final int[] starts;
+    private final long timeNanos;
     private long firstSequence;
     private int left;
     private int count;
 
     /** Stands before the first group of a frame. */
-    public EncodedEvents(byte[] frame, int events, long firstSequence) {
+    public EncodedEvents(byte[] frame, int events, long firstSequence, long timeNanos) {
+        this.timeNanos = timeNanos;
         this.bytes = frame;
         this.starts = new int[Math.min(events, CAPACITY) + 1];
         this.firstSequence = firstSequence;
@@ -68,5 +70,10 @@ public final class EncodedEvents {
 
     public long sequence(int event) {
         return firstSequence + event;
+    }
+
+    /** The time of all events. */
+    public long timeNanos() {
+        return timeNanos;
     }
 }

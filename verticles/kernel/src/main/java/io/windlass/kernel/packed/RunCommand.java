@@ -19,6 +19,9 @@ public interface RunCommand<S> extends Command<S> {
     /** The member of the answer that has the committed {@link #received}. */
     String RECEIVED = "received";
 
+    /** The number of steps that are prefetched together. */
+    int GROUP = 256;
+
     /** The steps. */
     Run run();
 
@@ -28,11 +31,8 @@ public interface RunCommand<S> extends Command<S> {
     /** The sequence of the newest step that was taken from the sender; 0 for none. */
     long received(S state);
 
-    /** See {@link Command#touch}. */
-    long touchStep(S state, int step);
-
-    /** See {@link Command#touchBehind}. */
-    long touchBehindStep(S state, int step);
+    /** See {@link PackedCommands#prefetch}; the group has up to {@link #GROUP} steps. */
+    long prefetch(S state, int[] group);
 
     /**
      * Decides the step that follows the {@link #received} one. Its event records the receipt.

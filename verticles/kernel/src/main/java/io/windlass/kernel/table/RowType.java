@@ -92,4 +92,9 @@ public interface RowType<R> {
     default SampledRow sampled(R row, ByteStore texts) {
         return new SampledRow(row, 0);
     }
+
+    /** The count that its meter shows. */
+    default long metered(TableSource committed) {
+        return committed.rows(this).count();
+    }
 }

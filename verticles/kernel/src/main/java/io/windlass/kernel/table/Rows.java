@@ -115,6 +115,11 @@ public interface Rows<R> {
         return List.of();
     }
 
+    /** A number that grows whenever rows are taken back without an event, which outdates all that derives from them. */
+    default long rollbacks() {
+        throw new Invariant("these rows count no rollbacks");
+    }
+
     /** Prefetches the index slot of {@code key}. The result has no meaning. */
     default long touch(Key key) {
         return 0;

@@ -300,7 +300,7 @@ public final class Tables {
         each(unmeasured, index -> {
             Table<?> table = all.get(index);
             memory[index] = table.memoryBytes();
-            rows.accept(table.type().name(), table.committed().count());
+            rows.accept(table.type().name(), table.type().metered(committed()));
         });
         unmeasured.clear();
         return committedBytes.memoryBytes() + sum(memory);

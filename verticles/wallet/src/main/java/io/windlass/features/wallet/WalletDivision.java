@@ -18,6 +18,7 @@ import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.orders.Ordered;
 import io.windlass.features.wallet.runs.Decision;
+import io.windlass.features.wallet.saga.OpenRuns;
 import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
@@ -39,6 +40,7 @@ final class WalletDivision {
             .crossedBy(SplitSample::new)
             .drained(
                     OpenTransfer.ROWS,
+                    OpenRuns.PAGES,
                     Decision.ROWS,
                     Ordered.ROWS,
                     OpenGroup.ROWS,
@@ -49,6 +51,7 @@ final class WalletDivision {
                     DeferredTry.ROWS,
                     Closing.ROWS,
                     StripeLock.ROWS)
+            .copied(OpenRuns.RUNS)
             .cleared(Crossings.RUNS)
             .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)

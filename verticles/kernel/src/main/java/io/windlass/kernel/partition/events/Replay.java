@@ -57,7 +57,8 @@ public final class Replay {
         applied += events.count();
         int writer = codec.writer(partition);
         Source source = new Source(events.bytes());
-        EncodedEvents group = new EncodedEvents(events.bytes(), events.count(), events.firstSequence());
+        EncodedEvents group =
+                new EncodedEvents(events.bytes(), events.count(), events.firstSequence(), events.timeNanos());
         while (group.nextGroup()) {
             for (Undecoded<?> feature : fast) {
                 touched += feature.prefetch(group);

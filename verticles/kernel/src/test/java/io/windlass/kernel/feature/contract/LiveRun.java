@@ -58,6 +58,9 @@ public final class LiveRun<S> {
     /** Gives the rule that decides a command, so that a test can log the events of an earlier release. */
     public UnaryOperator<Command<S>> rules = UnaryOperator.identity();
 
+    /** Turns an event into another form of the same fact, as packed commands may. */
+    public UnaryOperator<Event<S>> forms = UnaryOperator.identity();
+
     private Optional<S> plain = Optional.empty();
     private int plainCount;
     private int committedCount;
@@ -361,14 +364,14 @@ public final class LiveRun<S> {
         List<Event<S>> events = logged.events();
         int decidedAgain = 0;
         for (int i = 0; i < events.size(); i++) {
-            Event<S> event = events.get(i);
+            Event<S> event = forms.apply(events.get(i));
             if (i == decidedAgain) {
                 Outcome<S> again = decide(event.cause(readOnly));
                 decidedAgain += Causes.check(again, events.subList(i, events.size()));
             }
             Moment moment = next();
             byte[] bytes = messages.roundTrip(event.compact());
-            assertEquals(event, event.compact().expanded(readOnly), "the compact form loses something");
+            assertEquals(events.get(i), event.compact().expanded(readOnly), "the compact form loses something");
             event.evolve(decided, moment);
             Coverage.SUITE.applied(feature, event.compact().type());
             last = event.answer(readOnly, moment);

@@ -8,7 +8,7 @@ import io.windlass.features.wallet.holds.TriedHold;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.saga.OpenTransfer;
+import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
@@ -72,8 +72,8 @@ public record InTransit(@Tenant int tenant) implements Survey<InTransit.Part> {
         Map<Integer, Currency> currencies = new HashMap<>();
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
         List<Row> rows = new ArrayList<>();
-        cut.forEach(OpenTransfer.ROWS, open -> {
-            Transfer transfer = Transfer.read(new Source(cut.bytes(open.reference())));
+        Sagas.forEach(cut, (open, bytes) -> {
+            Transfer transfer = Transfer.read(new Source(bytes));
             if (transfer.tenant() == tenant) {
                 rows.add(new Row(
                         transfer,

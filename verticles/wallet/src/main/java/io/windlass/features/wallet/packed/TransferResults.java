@@ -5,10 +5,12 @@ import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.packed.PackedResults;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 
 /**
@@ -44,11 +46,11 @@ record TransferResults(PackedResults results, boolean tellsTo) {
     }
 
     /** Notes that a transfer to another partition has begun, or has succeeded. */
-    void stepped(int index, SourceStepped step, Moment moment) {
-        if (step.isBeginning()) {
-            results.done(index, ResultLayout.PENDING, moment, 0, 0);
-        } else {
+    void stepped(int index, Event<Wallets> event, Moment moment) {
+        if (event instanceof SourceStepped step && !step.isBeginning()) {
             done(index, step.fromBalance(), step.verdict().balance(), moment, false);
+        } else {
+            results.done(index, ResultLayout.PENDING, moment, 0, 0);
         }
     }
 

@@ -28,13 +28,14 @@ import java.util.Optional;
  * with the name hash of the destination account.
  */
 public final class RunTransfers {
-    private static final int NAME_BYTES = 2 * Long.BYTES;
-
-    /** The offset of the account's handle in both events. */
-    private static final int HANDLE_AT = 2 + Link.BYTES + 1;
+    static final int NAME_BYTES = 2 * Long.BYTES;
 
     private final Sagas sagas;
     private final Rows<Decision> decisions;
+    private final Sink opened = new Sink(0);
+
+    /** Null until its first use. */
+    private SagaReplay replay;
 
     public RunTransfers(Sagas sagas, TableSource source) {
         this.sagas = sagas;
@@ -93,27 +94,30 @@ public final class RunTransfers {
 
     /** The events of these transfers. */
     public static List<MessageType<Event<Wallets>>> events() {
-        return MessageTypes.of(SourceStepped.class, DestinationStepped.class, SagaStepped.class);
+        return MessageTypes.of(SourceStepped.class, DestinationStepped.class, SagaStepped.class, SagaQueued.class);
     }
 
     /** Whether events of {@code type} belong to these transfers. */
     public static boolean isStep(int type) {
-        return type == SourceStepped.TYPE || type == DestinationStepped.TYPE || type == SagaStepped.TYPE;
+        return type >= SourceStepped.TYPE && type <= SagaQueued.TYPE;
     }
 
     /** The {@link Event#shownType} of an event that {@link #isStep}. */
     public static int shownType(int type, Source body) {
         return switch (type) {
-            case SagaStepped.TYPE -> SagaStepped.shownType(body);
+            case SagaStepped.TYPE, SagaQueued.TYPE -> SagaStepped.shownType(body);
             case SourceStepped.TYPE -> SourceStepped.Kind.of(body.u8()).shownType;
             default -> Demand.of(body.u8()).shownType;
         };
     }
 
-    /** Prefetches the account of an event that {@link #isStep}; one without an account misses. */
-    public static long touch(int type, Source body, Wallets state) {
-        body.position(body.position() + (type == SagaStepped.TYPE ? SagaStepped.HANDLE_AT : HANDLE_AT));
-        return state.touchAccount(body.u64());
+    /** Applies encoded steps; for committed rows. */
+    public static SagaReplay replay(Wallets state) {
+        RunTransfers transfers = of(state);
+        if (transfers.replay == null) {
+            transfers.replay = new SagaReplay(state, transfers.sagas.runs());
+        }
+        return transfers.replay;
     }
 
     Optional<Decision> decision(long begun) {
@@ -121,9 +125,17 @@ public final class RunTransfers {
     }
 
     void begin(Id128 source, SourceStepped event, Moment moment) {
-        byte[] transfer = event.voucher().bytes();
-        Sink bytes = new Sink(transfer.length + NAME_BYTES).raw(transfer).u128(event.payee());
-        sagas.begin(source, event.voucher().id(), bytes.array(), event.link().other(), moment);
+        sagas.begin(source, event.voucher().id(), bytes(event).toBytes(), event.receiver(), moment);
+    }
+
+    void queue(Id128 source, SourceStepped event, Moment moment) {
+        Sink bytes = bytes(event);
+        sagas.runs().add(source, event.voucher().id(), event.receiver(), moment, bytes.array(), 0, bytes.length());
+    }
+
+    private Sink bytes(SourceStepped event) {
+        opened.clear();
+        return opened.raw(event.voucher().bytes()).u128(event.payee());
     }
 
     void decide(Id128 source, SourceStepped event, Moment moment) {
@@ -135,6 +147,8 @@ public final class RunTransfers {
         if (event.kind() == SourceStepped.Kind.FINISHED) {
             decisions.remove(Key.of(event.begun()));
         }
-        sagas.end(source, event.voucher().id(), WalletRejection.ofLoggedOrNone(event.code()), moment);
+        if (!sagas.runs().removeFirst(event.link().other(), event.begun())) {
+            sagas.end(source, event.voucher().id(), WalletRejection.ofLoggedOrNone(event.code()), moment);
+        }
     }
 }

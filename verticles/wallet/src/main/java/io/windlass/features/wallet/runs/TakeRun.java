@@ -8,6 +8,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
+import io.windlass.features.wallet.ledger.StagedSteps;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -55,19 +56,27 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
     }
 
     @Override
-    public long touchStep(Wallets state, int step) {
-        return isVerdict(step) ? state.touchAccount(word(step, Demand.PAYER_AT)) : state.touchName(name(step));
+    public long prefetch(Wallets state, int[] group) {
+        StagedSteps steps = state.steps();
+        for (int i = 0; i < group.length; i++) {
+            Id128 name = name(group[i]);
+            if (isVerdict(group[i])) {
+                steps.set(i, word(group[i], Demand.PAYER_AT), name.high(), name.low());
+            } else {
+                steps.setName(i, name.high(), name.low());
+            }
+        }
+        steps.findHandles(group.length);
+        return steps.load(group.length);
     }
 
-    @Override
-    public long touchBehindStep(Wallets state, int step) {
-        if (!isVerdict(step)) {
-            return state.touchAccount(name(step));
-        }
-        AccountView source = state.debited();
-        return state.view(word(step, Demand.PAYER_AT), source)
-                ? state.touchId(source.name(), name(step)) ^ Sagas.of(state).touch(source.name(), name(step))
-                : 0;
+    /** The transfer that a verdict names. A run has it first, since verdicts come in the order of their demands. */
+    private Optional<OpenTransfer> open(Sagas sagas, Id128 source, int step) {
+        Optional<OpenTransfer> first = sagas.runs().first(run.sender(), word(step, Demand.ANSWERED_AT));
+        boolean isFirst = first.isPresent()
+                && first.get().source().equals(source)
+                && first.get().id().equals(name(step));
+        return isFirst ? first : sagas.find(source, name(step));
     }
 
     @Override
@@ -109,7 +118,7 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
     private Optional<Event<Wallets>> hear(Wallets state, int step, Demand demand, Link link) {
         AccountView source = state.debited();
         Optional<OpenTransfer> found = state.view(word(step, Demand.PAYER_AT), source)
-                ? Sagas.of(state).find(source.name(), name(step))
+                ? open(Sagas.of(state), source.name(), step)
                 : Optional.empty();
         if (found.isEmpty() || found.get().partition() != run.sender()) {
             return Optional.empty();

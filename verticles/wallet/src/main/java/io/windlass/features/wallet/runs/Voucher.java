@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.kernel.rule.CommandId;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ import java.util.Arrays;
  * Immutable.
  */
 public final class Voucher {
-    private static final int ID_AT = 1;
+    static final int ID_AT = 1;
     private static final int ID_END = 17;
     private static final int CURRENCY_AT = 4;
     private static final int AMOUNT_AT = 6;
@@ -57,6 +58,18 @@ public final class Voucher {
     /** Whether it has a note, without which it reverses nothing. */
     boolean hasNote() {
         return (bytes[0] & Transfer.NOTED) != 0;
+    }
+
+    /** Whether the compact form with its flags at {@code at} and its texts at {@code texts} reverses a transfer. */
+    static boolean isReversal(byte[] frame, int at, int texts) {
+        if ((frame[at] & Transfer.NOTED) == 0) {
+            return false;
+        }
+        Source source = new Source(frame);
+        source.position(texts);
+        source.skip(source.u16());
+        source.skip(source.u16());
+        return Note.read(source).original().isPresent();
     }
 
     Id128 id() {

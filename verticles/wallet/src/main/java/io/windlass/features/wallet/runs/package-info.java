@@ -17,7 +17,8 @@
  * <p>Only the source keeps rows for an open transfer. The destination needs none, because it takes
  * each step once and in order, and nothing cancels a try that has succeeded.
  *
- * <p>From format 4 on, the log has the steps of a Saga in the compact form {@code SagaStepped}.
+ * <p>From format 4 on, the log has the steps of a Saga in the compact form {@code SagaStepped}. From format 5 on,
+ * a packed Saga begins with {@code SagaQueued}, and shares the row of its run instead of having its own.
  *
  * <p>Readers of the log get each event as the one that format 2 logs for the same step, see {@code
  * ReleasedEvents}. So statements, phases and public events know one form of a transfer.

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.TableSource;
 
 /**
  * A transfer to another partition that has begun and not ended. Stored in the source's partition.
@@ -12,7 +13,7 @@ import io.windlass.kernel.table.RowType;
  * @param sequence the sequence of its first event
  * @param timeNanos the time of that event
  * @param partition the destination's partition
- * @param reference of its canonical form in the byte store
+ * @param reference of its canonical form in the byte store; or the negated position of its entry in {@link OpenRuns}
  */
 public record OpenTransfer(Id128 source, Id128 id, long sequence, long timeNanos, int partition, long reference) {
     public static final RowType<OpenTransfer> ROWS = new Layout();
@@ -26,6 +27,11 @@ public record OpenTransfer(Id128 source, Id128 id, long sequence, long timeNanos
         @Override
         public String name() {
             return "open-transfers";
+        }
+
+        @Override
+        public long metered(TableSource committed) {
+            return committed.rows(this).count() + OpenRuns.count(committed.rows(OpenRuns.RUNS));
         }
 
         @Override

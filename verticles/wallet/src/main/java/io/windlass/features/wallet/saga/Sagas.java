@@ -6,14 +6,17 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.ByteStore;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
-/** The open transfers to other partitions. */
+/** The open transfers to other partitions: the Sagas of batches in {@link OpenRuns}, and a row for each other one. */
 public final class Sagas {
     private final Rows<OpenTransfer> open;
+    private final OpenRuns runs;
     private final ByteStore bytes;
     private final Listener onEnd;
 
@@ -26,6 +29,7 @@ public final class Sagas {
     /** Creates the state; {@code onEnd} hears the outcome of each transfer. */
     public Sagas(TableSource source, Listener onEnd) {
         this.open = source.rows(OpenTransfer.ROWS);
+        this.runs = new OpenRuns(source);
         this.bytes = source.bytes();
         this.onEnd = onEnd;
     }
@@ -36,25 +40,36 @@ public final class Sagas {
 
     /** The sequence at which an open transfer has taken this id, or 0. */
     public long begun(Id128 source, Id128 id) {
-        return !hasBegunAny() ? 0 : open.word(Key.of(source, id), OpenTransfer.SEQUENCE, 0);
+        if (!hasBegunAny()) {
+            return 0;
+        }
+        Key key = Key.of(source, id);
+        long inRun = runs.begun(key);
+        return open.count() == 0 ? inRun : open.word(key, OpenTransfer.SEQUENCE, inRun);
     }
 
     public boolean hasBegunAny() {
-        return open.count() > 0;
+        return open.count() > 0 || !runs.isEmpty();
     }
 
+    /** A transfer that has a row of its own. */
     public Optional<OpenTransfer> find(Id128 source, Id128 id) {
         return open.find(Key.of(source, id));
     }
 
-    /** Prefetches the row of a transfer. */
-    public long touch(Id128 source, Id128 id) {
-        return open.touch(Key.of(source, id));
+    public OpenRuns runs() {
+        return runs;
+    }
+
+    /** Reads each open transfer of a cut with its {@link #bytes}. */
+    public static void forEach(Cut cut, BiConsumer<OpenTransfer, byte[]> reader) {
+        cut.forEach(OpenTransfer.ROWS, row -> reader.accept(row, cut.bytes(row.reference())));
+        OpenRuns.forEach(cut, reader);
     }
 
     /** The bytes that the transfer began with. */
     public byte[] bytes(OpenTransfer row) {
-        return bytes.get(row.reference());
+        return row.reference() < 0 ? runs.bytes(row) : bytes.get(row.reference());
     }
 
     public OpenTransfer open(Id128 source, Id128 id) {

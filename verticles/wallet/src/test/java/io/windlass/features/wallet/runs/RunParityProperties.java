@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.feature.contract.FollowedLog;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.kernel.rule.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,8 +34,16 @@ class RunParityProperties {
     @Seeds(10)
     void clientsSeeTheSameOfBothWays(long seed) {
         Random random = new Random(seed);
+        Random batched = new Random(seed);
+        List<LiveRun<Wallets>> partitions = List.of(runs.at(1), runs.at(2), runs.at(3));
+        partitions.forEach(run -> run.forms = event -> batched.nextInt(3) > 0 ? asInBatch(event) : event);
         for (int step = 0; step < STEPS; step++) {
             step(random);
+            if (step % 20 == 19) {
+                partitions.forEach(run -> assertEquals(
+                        run.tables().digest(),
+                        FollowedLog.of(run, run.log().size()).digest()));
+            }
         }
         for (PartitionedWallet wallet : List.of(old, runs)) {
             wallet.checkRest();
@@ -52,6 +62,14 @@ class RunParityProperties {
             same(wallet -> wallet.read(account, "/statement", "limit", "1000"));
             same(wallet -> wallet.read(account, "/explain"));
         }
+    }
+
+    private static Event<Wallets> asInBatch(Event<Wallets> event) {
+        return event instanceof SourceStepped step
+                        && step.kind() == SourceStepped.Kind.RESERVED
+                        && step.voucher().transfer().note().original().isEmpty()
+                ? new SagaQueued(step)
+                : event;
     }
 
     private void step(Random random) {
