@@ -1,7 +1,9 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.cluster.codec.RequestHeader;
 import io.windlass.kernel.format.FormatFeature;
 import java.time.Duration;
 import java.util.HashSet;
@@ -36,6 +38,12 @@ final class JoinedPeers {
     /** The longest timeout of a call so far, which these connections do not enforce. */
     final AtomicLong longestMillis = new AtomicLong();
 
+    /** The forms of the requests so far. */
+    final Set<RequestHeader.Form> forms = ConcurrentHashMap.newKeySet();
+
+    /** The length of the last answer. */
+    volatile int answerBytes;
+
     /** A node is there. */
     void join(String name, JoinedNode node) {
         nodes.put(name, node);
@@ -57,6 +65,7 @@ final class JoinedPeers {
             @Override
             public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
                 calls.incrementAndGet();
+                forms.add(RequestHeader.read(new Source(joined(request))).form());
                 longestMillis.accumulateAndGet(timeout.toMillis(), Math::max);
                 if (cut.contains(node)) {
                     onAnswer.accept(Optional.empty());
@@ -128,6 +137,7 @@ final class JoinedPeers {
     }
 
     private void answer(Consumer<Optional<byte[]>> onAnswer, byte[] bytes) {
+        answerBytes = bytes.length;
         boolean isOpen;
         synchronized (open) {
             isOpen = open.remove(onAnswer);

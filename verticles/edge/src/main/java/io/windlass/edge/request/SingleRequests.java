@@ -2,14 +2,14 @@ package io.windlass.edge.request;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Caller;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
-import io.windlass.kernel.partition.events.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Packs the requests that one turn of an event loop reads for an endpoint into a batch for each principal. It takes
- * none in a group of several partitions, where all would wait for the slowest partition. Used on that loop.
+ * Packs the requests that one turn of an event loop reads for an endpoint into a batch for each principal.
+ * Used on that loop.
  */
 public final class SingleRequests<S> {
 
@@ -50,9 +50,16 @@ public final class SingleRequests<S> {
      * @param onReply must not throw
      */
     public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply) {
-        return item.service().hasOnePartition(item.feature())
+        return item.service().knows(item.feature())
                 && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
                         .offer(body, key, onReply);
+    }
+
+    /** Whether a request was not executed and has to be served alone, where it can wait or be routed again. */
+    public static boolean isHandedBack(Reply reply) {
+        return reply.awaitsSplit()
+                || SharedTable.STALE.equals(reply.answer())
+                || Unavailable.IN_FLIGHT.equals(reply.answer());
     }
 
     /** The requests of one principal. */
@@ -83,18 +90,12 @@ public final class SingleRequests<S> {
         void send() {
             if (!receivers.isEmpty()) {
                 expected = receivers.size();
-                item.service().callPacked(item.feature(), packer.packed(), this::reply);
+                item.service().callEach(item.feature(), packer.packed(), this::reply);
             }
         }
 
-        private void reply() {
-            ItemOutcomes outcomes = packer.outcomes();
-            for (int i = 0; i < receivers.size(); i++) {
-                List<Position> positions = outcomes.partition(i) == 0
-                        ? List.of()
-                        : List.of(new Position(outcomes.partition(i), outcomes.sequence(i)));
-                receivers.get(i).accept(new Reply(outcomes.answer(i).orElseThrow(), positions, outcomes.isReplayed(i)));
-            }
+        private void reply(int index) {
+            receivers.get(index).accept(Reply.ofItem(packer.outcomes(), index));
         }
     }
 }

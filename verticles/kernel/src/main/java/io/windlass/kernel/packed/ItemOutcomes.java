@@ -29,7 +29,7 @@ public final class ItemOutcomes {
         return sequences.length;
     }
 
-    /** Asks for the whole answer of each success, which only a group of one partition gives. */
+    /** Asks for the whole answer of each success, as {@linkplain PackedCommands#areSingle single requests} need it. */
     public void keepAnswers() {
         keepsAnswers = true;
     }

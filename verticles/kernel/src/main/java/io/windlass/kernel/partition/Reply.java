@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.ExtendedDocument;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.partition.events.Position;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -47,5 +48,13 @@ public record Reply(Answer answer, List<Position> positions, boolean replayed) {
     /** Whether a partition has refused the request because it splits; its children take it. */
     public boolean awaitsSplit() {
         return Unavailable.SPLITTING.equals(answer());
+    }
+
+    /** The reply to an item that has an explicit answer. */
+    public static Reply ofItem(ItemOutcomes outcomes, int item) {
+        List<Position> positions = outcomes.partition(item) == 0
+                ? List.of()
+                : List.of(new Position(outcomes.partition(item), outcomes.sequence(item)));
+        return new Reply(outcomes.answer(item).orElseThrow(), positions, outcomes.isReplayed(item));
     }
 }

@@ -13,6 +13,8 @@ import io.windlass.kernel.query.LoggedEvents;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * The entry point through which protocols reach the node's partitions. Called from any event loop.
@@ -35,9 +37,18 @@ public interface Service extends Published {
     <S> void callAll(
             Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies);
 
-    /** Whether one partition has all of a feature's rows, so that no command waits for another partition. */
-    default boolean hasOnePartition(Feature<?> feature) {
+    /** Whether this node has the shared tables of a feature's group. */
+    default boolean knows(Feature<?> feature) {
         return false;
+    }
+
+    /**
+     * Submits {@linkplain PackedCommands#areSingle single requests}; none waits for a partition that it does not need.
+     *
+     * @param onDone called once with each index, on the loop that made the call
+     */
+    default <S> void callEach(Feature<S> feature, PackedCommands<S> packed, IntConsumer onDone) {
+        callPacked(feature, packed, () -> IntStream.range(0, packed.count()).forEach(onDone));
     }
 
     /**

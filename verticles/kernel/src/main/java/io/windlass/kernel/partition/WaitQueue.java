@@ -57,7 +57,7 @@ final class WaitQueue {
                 return false;
             }
         }
-        if (commands.size() > limits.inboxCommands() / 4 || bytes > limits.inboxBytes() / 4) {
+        if (!one.mayWait() || commands.size() > limits.inboxCommands() / 4 || bytes > limits.inboxBytes() / 4) {
             one.refuse(Unavailable.IN_FLIGHT);
             return true;
         }

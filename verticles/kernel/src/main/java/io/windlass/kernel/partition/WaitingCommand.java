@@ -12,9 +12,14 @@ import java.util.function.Consumer;
  * @param command the command
  * @param onReply receives the reply
  * @param since when it came, monotonic nanoseconds
+ * @param mayWait whether it may join the {@link WaitQueue}
  */
-record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> onReply, long since)
+record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> onReply, long since, boolean mayWait)
         implements InboxItem {
+    WaitingCommand(Hosted<S> hosted, Command<S> command, Consumer<Reply> onReply, long since) {
+        this(hosted, command, onReply, since, true);
+    }
+
     @Override
     public int commands() {
         return 1;

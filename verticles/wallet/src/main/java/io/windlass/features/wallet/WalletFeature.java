@@ -1,5 +1,6 @@
 package io.windlass.features.wallet;
 
+import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
@@ -68,6 +69,7 @@ import io.windlass.kernel.feature.SharingFeature;
 import io.windlass.kernel.feature.SplittableFeature;
 import io.windlass.kernel.feature.UserDataFeature;
 import io.windlass.kernel.field.Glossary;
+import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.PackedKind;
@@ -262,6 +264,11 @@ public final class WalletFeature
     @Override
     public List<PackedKind<Wallets>> packed() {
         return WalletPacked.ALL;
+    }
+
+    @Override
+    public PackedItems<Wallets> readItems(SharedTable.Source edge, Source source) {
+        return WalletPacked.readItems(edge, source);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.windlass.kernel.record.StoredCodes;
  * <pre>
  *   COMMANDS   commands to the end            answer: one reply each
  *   PACKED     kind u32 | tenant u32 | reads u8 | commands to the end    answer: their results
+ *   ITEMS      items in the layout of their feature    answer: their outcomes
  *   an empty answer: the node does not lead the partition, and nothing was executed
  *   LEADER     nothing     answer: the name of the node that does, empty if this one knows no other
  * </pre>
@@ -33,7 +34,10 @@ public record RequestHeader(Form form, int partition, String feature) {
         LEADER,
         /** A step of a relayed task, see {@link io.windlass.edge.cluster.relay}. */
         @Code(3)
-        RELAY;
+        RELAY,
+        /** Packed items of JSON requests, see {@link io.windlass.kernel.packed.ItemCodec}. */
+        @Code(4)
+        ITEMS;
 
         private static final StoredCodes<Form> CODES = StoredCodes.of(Form.class);
     }

@@ -13,6 +13,7 @@ import io.windlass.edge.request.Abandonable;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.SingleRequests;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
@@ -66,7 +67,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 && new Conditions(request, sender).parameters().isEmpty()
                 && caller.orElseThrow().isValid()
                 && handler.singles().get().offer(caller.get(), bytes, header(), reply -> {
-                    if (reply.awaitsSplit()) {
+                    if (SingleRequests.isHandedBack(reply)) {
                         serve(bytes);
                     } else {
                         accept(reply);

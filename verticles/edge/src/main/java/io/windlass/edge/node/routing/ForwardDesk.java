@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.packed.Packed;
+import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.rule.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -70,6 +71,13 @@ record ForwardDesk(
         if (heading.form() == RequestHeader.Form.COMMANDS) {
             return commands(feature, partition, source, onAnswer);
         }
+        if (heading.form() == RequestHeader.Form.ITEMS) {
+            PackedItems<S> items = ((PackedFeature<S>) feature).readItems(relay.tables()::get, source);
+            int[] places = IntStream.range(0, items.count()).toArray();
+            OpenPacked<S> open = new OpenPacked<>(feature, forwarding, items, places);
+            decide(partition, open, open::outcomes, onAnswer);
+            return true;
+        }
         int number = source.u32();
         int tenant = source.u32();
         Packed.Caller caller = new Packed.Caller(tenant, source.u8() != 0);
@@ -84,7 +92,7 @@ record ForwardDesk(
             for (int place : places) {
                 PackedCall.decides(opened, place, all);
             }
-            OpenCommands open = new OpenPacked<>(feature, forwarding.codecs(), opened, places);
+            OpenCommands open = new OpenPacked<>(feature, forwarding, opened, places);
             new ReadBefore<>(
                             feature,
                             opened,

@@ -21,6 +21,7 @@ import io.windlass.kernel.rule.MessageType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /** The entry point to a node's partitions: routes each request and returns its reply. */
 public final class NodeService implements Service, RunService {
@@ -121,7 +122,7 @@ public final class NodeService implements Service, RunService {
         return open;
     }
 
-    /** Whether this node has the shared tables of a feature's group. */
+    @Override
     public boolean knows(Feature<?> feature) {
         return open && groups.home(feature).isThere();
     }
@@ -242,8 +243,12 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
-    public boolean hasOnePartition(Feature<?> feature) {
-        return knows(feature) && groups.of(feature).size() == 1;
+    public <S> void callEach(Feature<S> feature, PackedCommands<S> packed, IntConsumer onDone) {
+        if (groups.isServed(feature.group()) && groups.of(feature).size() > 1) {
+            new PackedCall<>(feature, packed, submissions()).startEach(onDone);
+        } else {
+            Service.super.callEach(feature, packed, onDone);
+        }
     }
 
     @Override
@@ -324,19 +329,10 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
-        var home = callers.home();
         Consumer<Reply> early = reply -> PackedCall.refuse(packed, reply, onDone);
-        if (isEarly(feature, () -> callPacked(feature, packed, onDone), early)) {
-            return;
+        if (!isEarly(feature, () -> callPacked(feature, packed, onDone), early)) {
+            submissions().submitPacked(feature, packed, this, onDone);
         }
-        HostedGroup group = groups.home(feature);
-        Runnable start = () -> new PackedCall<>(feature, packed, submissions()).start(this, home, () -> {
-            group.admission().leave(packed.count());
-            onDone.run();
-        });
-        Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
-        int bytes = packed.count() * packed.commandBytes();
-        group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));
     }
 
     private Submissions submissions() {

@@ -7,6 +7,7 @@ import io.windlass.edge.cluster.codec.CommandCodec;
 import io.windlass.edge.cluster.codec.RequestHeader;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.ItemCodec;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.PackedItems;
@@ -19,21 +20,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The packed commands that one partition decides. Binary frames are forwarded as raw bytes, and
- * items of a JSON batch as encoded command objects.
+ * The packed commands that one partition decides. Binary frames are forwarded as raw bytes, and items by their {@link
+ * ItemCodec}. Without one, or while a node may be too old for it, they travel as encoded command objects.
  */
 final class OpenPacked<S> implements OpenCommands {
     private static final int HEADING_BYTES = 64;
+    private static final int USUAL_ITEM_BYTES = 128;
+    private static final int USUAL_OUTCOME_BYTES = 40;
 
     private final Feature<S> feature;
     private final Codecs codecs;
+    private final ClusterFormat format;
     private final PackedCommands<S> packed;
     private int[] places;
 
+    /** The codec of the last request, which reads its answer. */
+    private Optional<ItemCodec> sent = Optional.empty();
+
     /** Selects the commands at the indexes {@code places}, which must not be empty. */
-    OpenPacked(Feature<S> feature, Codecs codecs, PackedCommands<S> packed, int[] places) {
+    OpenPacked(Feature<S> feature, Forwarding forwarding, PackedCommands<S> packed, int[] places) {
         this.feature = feature;
-        this.codecs = codecs;
+        this.codecs = forwarding.codecs();
+        this.format = forwarding.format();
         this.packed = packed;
         this.places = places;
     }
@@ -63,7 +71,13 @@ final class OpenPacked<S> implements OpenCommands {
             sink.u8(frame.caller().reads() ? 1 : 0);
             return List.of(sink.toBytes(), frame.commands());
         }
-        Sink sink = new Sink(bytes());
+        Sink sink = new Sink(HEADING_BYTES + places.length * USUAL_ITEM_BYTES);
+        sent = format.inUse() >= ItemCodec.FORMAT ? ((PackedItems<S>) packed).codec(places) : Optional.empty();
+        if (sent.isPresent()) {
+            new RequestHeader(RequestHeader.Form.ITEMS, partition, feature.name()).write(sink);
+            sent.get().writeItems(sink);
+            return List.of(sink.toBytes());
+        }
         new RequestHeader(RequestHeader.Form.COMMANDS, partition, feature.name()).write(sink);
         CommandCodec<S> codec = codecs.commands(feature);
         for (int place : places) {
@@ -79,13 +93,27 @@ final class OpenPacked<S> implements OpenCommands {
             return;
         }
         Source source = new Source(answer);
-        for (int place : places) {
-            Reply reply = codecs.replies().read(source);
-            packed.answered(place, reply.answer(), reply.replayed());
-            for (Position position : reply.positions()) {
-                packed.stands(place, position.partition(), position.sequence());
-            }
+        if (sent.isPresent()) {
+            sent.get().readOutcomes(source, place -> readReply(place, source));
+        } else {
+            Arrays.stream(places).forEach(place -> readReply(place, source));
         }
+    }
+
+    private void readReply(int place, Source source) {
+        Reply reply = codecs.replies().read(source);
+        packed.answered(place, reply.answer(), reply.replayed());
+        for (Position position : reply.positions()) {
+            packed.stands(place, position.partition(), position.sequence());
+        }
+    }
+
+    /** Encodes the outcomes of forwarded items for {@link #take} on the forwarding node. */
+    byte[] outcomes() {
+        ItemCodec codec = ((PackedItems<S>) packed).codec(places).orElseThrow();
+        Sink sink = new Sink(places.length * USUAL_OUTCOME_BYTES);
+        codec.writeOutcomes(sink, place -> codecs.replies().write(Reply.ofItem(codec.outcomes(), place), sink));
+        return sink.toBytes();
     }
 
     @Override

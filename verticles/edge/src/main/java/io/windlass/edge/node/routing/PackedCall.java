@@ -10,9 +10,12 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Reply;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** Executes packed commands with one request and one completion message per partition. */
@@ -36,7 +39,8 @@ final class PackedCall<S> {
 
     /** Sends the commands; {@code onDone} runs on {@code home}, the caller's mailbox. */
     void start(SharedTable.Source edge, Mailbox<Runnable> home, Runnable onDone) {
-        if (partitions.size() > 1 && packed.needsOnePartition()) {
+        if (partitions.size() > 1 && packed.areSingle()) {
+            // They have waited for a split, and were checked with the tables before it.
             home.put(() -> refuse(packed, Reply.of(Unavailable.SPLITTING), onDone));
             return;
         }
@@ -53,6 +57,33 @@ final class PackedCall<S> {
             }
         };
         home.put(() -> submissions.run(feature, before.get(), then));
+    }
+
+    /** The index of the partition that decides single requests, and the number of the other one that they await. */
+    private record Way(int partition, int awaited) {}
+
+    /** Admits and sends single requests. Only those that need the same partitions share a delivery. */
+    void startEach(IntConsumer onDone) {
+        Map<Way, IntStream.Builder> ways = new LinkedHashMap<>();
+        for (int i = 0; i < packed.count(); i++) {
+            Way way = new Way(decides(packed, i, partitions), packed.awaited(i));
+            ways.computeIfAbsent(way, any -> IntStream.builder()).add(i);
+        }
+        Admission admission = submissions.groups().home(feature).admission();
+        if (!admission.enter(packed.count())) {
+            refuse(
+                    packed,
+                    NodeReplies.full(),
+                    () -> IntStream.range(0, packed.count()).forEach(onDone));
+            return;
+        }
+        ways.forEach((way, members) -> {
+            int[] indexes = members.build().toArray();
+            send(way.partition(), indexes, forwarding.callers().home(), () -> {
+                admission.leave(indexes.length);
+                IntStream.of(indexes).forEach(onDone);
+            });
+        });
     }
 
     private void route(Mailbox<Runnable> home, Runnable onDone) {
@@ -82,7 +113,7 @@ final class PackedCall<S> {
     }
 
     private void send(int partition, int[] indexes, Mailbox<Runnable> home, Runnable onEnded) {
-        OpenPacked<S> commands = new OpenPacked<>(feature, forwarding.codecs(), packed, indexes);
+        OpenPacked<S> commands = new OpenPacked<>(feature, forwarding, packed, indexes);
         new CommandDelivery(partitions.get(partition), forwarding.peers(), commands, home, onEnded).start();
     }
 

@@ -3,15 +3,17 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Brings single commands and plans to their partitions. Used on event loops. */
+/** Brings commands and plans to their partitions. Used on event loops. */
 record Submissions(HostedGroups groups, Questions questions, Forwarding forwarding) {
     /** Submits a command, or says why it was not read. */
     <S> void submit(Feature<S> feature, Read<Verb.Intent<S>> read, Consumer<Reply> onReply) {
@@ -27,6 +29,19 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
         } else {
             deliver(feature, intent, onReply);
         }
+    }
+
+    /** Submits packed commands once their group admits them. Also called from a worker of the loop. */
+    <S> void submitPacked(Feature<S> feature, PackedCommands<S> packed, SharedTable.Source edge, Runnable onDone) {
+        var home = forwarding.callers().home();
+        HostedGroup group = groups.home(feature);
+        Runnable start = () -> new PackedCall<>(feature, packed, this).start(edge, home, () -> {
+            group.admission().leave(packed.count());
+            onDone.run();
+        });
+        Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
+        int bytes = packed.count() * packed.commandBytes();
+        group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));
     }
 
     /** Runs the steps of a plan. */

@@ -2,7 +2,9 @@ package io.windlass.features.wallet.packed;
 
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.TransferLayout;
+import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
+import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -11,6 +13,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -18,7 +21,7 @@ import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The packed wallet messages of the binary protocol. */
+/** The packed wallet messages of the binary protocol, and between nodes. */
 public final class WalletPacked {
     /** The type number of frames that carry transfers. */
     static final int TRANSFERS = 5;
@@ -34,6 +37,11 @@ public final class WalletPacked {
             WalletPacked::handleOf));
 
     private WalletPacked() {}
+
+    /** Reads the transfers that another node has taken as JSON. */
+    public static PackedItems<Wallets> readItems(SharedTable.Source edge, Source source) {
+        return ForwardedTransfers.readItems(edge.shared(Catalog.class), source);
+    }
 
     /**
      * Resolves an id to its handle. {@code detail} holds the currency number (16 bits) and scale (8
