@@ -21,6 +21,7 @@ import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.SyncProbe;
 import io.windlass.perf.bench.load.TargetCredentials;
 import io.windlass.perf.bench.load.TargetOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -101,6 +102,13 @@ final class TransfersCommand implements Runnable {
     @Option(names = "--spread", description = "connect to all nodes of --target in turn")
     private boolean isSpread;
 
+    @Option(
+            names = "--via",
+            split = ",",
+            paramLabel = "N",
+            description = "with --spread, only to the nodes at these places of --target, from 1")
+    private List<Integer> via = new ArrayList<>();
+
     @Override
     public void run() {
         if (measured < 0 || refusals < 0 || refusals > 1) {
@@ -114,6 +122,9 @@ final class TransfersCommand implements Runnable {
         }
         if (isBinary() && (isDescribed || isSpread || ids.equalsIgnoreCase("text"))) {
             throw new BenchException("--description, --spread and --ids text need --protocol http or json-batch");
+        }
+        if (!via.isEmpty() && !isSpread) {
+            throw new BenchException("--via needs --spread");
         }
         int count = partitions.orElse(Crossing.of(cross, strategy, PARTITIONS).share() > 0 ? PARTITIONS : 1);
         target.measure(
@@ -163,10 +174,19 @@ final class TransfersCommand implements Runnable {
 
     private Stretch http(Subject subject, JsonTransfers transfers) {
         Script script = script(transfers);
-        List<SocketAddress> nodes = isSpread ? subject.addresses() : List.of(subject.address());
+        List<SocketAddress> nodes = isSpread ? chosen(subject.addresses()) : List.of(subject.address());
         try (Load line = Load.connect(subject, nodes, load.connections, load.inFlight)) {
             return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject, measured);
         }
+    }
+
+    private List<SocketAddress> chosen(List<SocketAddress> nodes) {
+        if (via.stream().anyMatch(place -> place < 1 || place > nodes.size())) {
+            throw new BenchException("--via is " + via + ", each has to be 1 to " + nodes.size());
+        }
+        return via.isEmpty()
+                ? nodes
+                : via.stream().map(place -> nodes.get(place - 1)).toList();
     }
 
     private Stretch binary(Subject subject, Funded funded) {

@@ -35,6 +35,11 @@ public final class Report {
             virtual machine changes within minutes. CPU steal is the share of processor time that
             its host has withheld; it makes the rows of that part less certain.
 
+            Nodes on one machine share its processors, so more of them cannot show a higher rate. The
+            busiest node's time for a transfer gives a computed ceiling for separate machines, which is
+            never a measured rate. Its cluster has six nodes and one partition with three replicas; "to
+            three nodes" sends the requests only to those with a replica.
+
             [Performance](../../server/manual/performance.md) explains what the
             figures depend on. [Runs](#runs) has the date, machine and peers of each part.
             """;

@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 
 /** The manual's references of error codes, event types and meters follow the code. */
 class ReferencesTest {
+    private static final int OWN_COLUMN = 2;
+    private static final int PEER_COLUMN = 4;
     private static final Pattern EVENT = Pattern.compile("(?m)^\\| `(.*?)` \\| (.+) \\|$");
 
     @Test
@@ -97,7 +99,8 @@ class ReferencesTest {
                 + processors(report, "single transfers by HTTP,", "single requests, one node")
                 + processors(report, "real transfers", "the same with a key, text ids and descriptions")
                 + processors(report, "single transfers by HTTP between", "single requests, three nodes together")
-                + processors(report, "transfers with 12 partitions", "the same with 12 partitions");
+                + processors(report, "transfers with 3 partitions", "the same with 3 partitions")
+                + busiestNode(report);
         ManualPages.assertGenerated("sizing", "for 1,000,000 |\n|---|---:|---:|\n", rows);
     }
 
@@ -108,7 +111,23 @@ class ReferencesTest {
                 .filter(line -> line.startsWith("| processor seconds"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the report has no processor time for " + load));
-        double forMillion = 2 * Double.parseDouble(cost.split("\\|", -1)[2].replace(",", ""));
+        return sized(cost, OWN_COLUMN, title);
+    }
+
+    private static String busiestNode(List<String> report) {
+        String cost = report.stream()
+                .filter(line -> line.startsWith("| the busiest node's time"))
+                .findFirst()
+                .orElseThrow();
+        return sized(cost, PEER_COLUMN, "the busiest of three nodes, 1,024 connections")
+                + sized(cost, OWN_COLUMN, "the busiest of six nodes, 1,024 connections");
+    }
+
+    private static String sized(String cost, int column, String title) {
+        if (cost.contains("not measured")) {
+            return row(title, "not measured", "");
+        }
+        double forMillion = 2 * Double.parseDouble(cost.split("\\|", -1)[column].replace(",", ""));
         return row(
                 cost.contains("unsteady") ? title + ", unsteady" : title,
                 String.format(Locale.ROOT, "%.2f", forMillion / 100),

@@ -36,9 +36,8 @@ public record NodeCosts(List<NodeCost> nodes) {
         }
         Map<String, Double> times = new TreeMap<>();
         times.put("server", seconds());
-        times.put(
-                "busiest_loop",
-                threads("eventloo").mapToDouble(Map.Entry::getValue).max().orElse(0));
+        times.put("busiest_loop", busiestLoop());
+        times.put("node1_loop", new NodeCosts(nodes.subList(0, 1)).busiestLoop());
         for (int i = 0; i < nodes.size(); i++) {
             times.put("node" + (i + 1), nodes.get(i).seconds());
             times.merge("busiest_node", nodes.get(i).seconds(), Math::max);
@@ -47,6 +46,10 @@ public record NodeCosts(List<NodeCost> nodes) {
         times.forEach((name, seconds) -> figures.number(name + "_cpu_s_per_million", seconds * 1e6 / operations));
         double written = nodes.stream().mapToLong(NodeCost::diskBytes).average().orElseThrow();
         figures.number("compilers_percent", compilersPercent()).number("disk_bytes", written / operations);
+    }
+
+    private double busiestLoop() {
+        return threads("eventloo").mapToDouble(Map.Entry::getValue).max().orElse(0);
     }
 
     /** Those that have run, and have this in their name, which Linux cuts to 15 letters. */
