@@ -216,8 +216,8 @@ public interface Fact {
         if (movesNoMoney(type) || type == DIVIDED) {
             return type == DIVIDED ? new Divided() : new Stirred();
         }
-        if (type == TRY_DEFERRED) {
-            return new TriedFact.Deferred(source.u32(), source.u64());
+        if (type == TRY_DEFERRED || (type >= TriedFact.WITHDRAWN && type <= TriedFact.ABANDONED)) {
+            return TriedFact.ofWait(type, source);
         }
         Violation.unless(type == REFUSED, "an event of a type nobody knows: " + type);
         return refused(source);

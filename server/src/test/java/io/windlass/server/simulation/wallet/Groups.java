@@ -33,6 +33,11 @@ final class Groups {
         private final Set<Integer> others = new TreeSet<>();
         private final Set<Integer> answered = new HashSet<>();
         private final Set<Integer> reserved = new HashSet<>();
+
+        /** The partitions that still have the reservation of a withdrawn attempt. */
+        private final Set<Integer> stale = new HashSet<>();
+
+        private boolean isWithdrawn;
         private boolean isDecided;
         private boolean isOver;
 
@@ -61,8 +66,16 @@ final class Groups {
     }
 
     void begin(Group group, int coordinator, long sequence) {
-        Open other = open.put(key(group.first()), new Open(group, coordinator, sequence));
-        Violation.unless(other == null, "I7: a group begins twice: " + group);
+        Open begun = new Open(group, coordinator, sequence);
+        Open other = open.put(key(group.first()), begun);
+        if (other != null) {
+            Violation.unless(other.isWithdrawn, "I7: a group begins twice: " + group);
+            begun.stale.addAll(other.reserved);
+        }
+    }
+
+    void withdrawn(Group group) {
+        Optional.ofNullable(open.get(key(group.first()))).ifPresent(ended -> ended.isWithdrawn = true);
     }
 
     List<Leg> legs(TriedFact.Key key) {
@@ -76,7 +89,7 @@ final class Groups {
     void tried(TriedFact.Key key, int partition, boolean isReserved) {
         Open group = find(key);
         Violation.unless(
-                group.others.contains(partition) && group.answered.add(partition),
+                group.others.contains(partition) && !group.stale.contains(partition) && group.answered.add(partition),
                 () -> "I16: partition " + partition + " tries what it was not asked for");
         if (isReserved) {
             group.reserved.add(partition);
@@ -94,6 +107,9 @@ final class Groups {
     /** A partition has settled or released its part. */
     void left(TriedFact.Key key, int partition, boolean hasMoved) {
         Open group = find(key);
+        if (!hasMoved && group.stale.remove(partition)) {
+            return;
+        }
         Violation.unless(
                 hasMoved ? group.isDecided : group.isOver && !group.isDecided,
                 () -> "I19: a part ends as nobody has decided: " + group.group);

@@ -20,6 +20,9 @@ interface TriedFact extends Fact {
     int ENDED = 0x01A4;
     int TRIED = 0x01A5;
     int BRANCH_ENDED = 0x01A6;
+    int WITHDRAWN = 0x01BC;
+    int LEGS_WITHDRAWN = 0x01BD;
+    int ABANDONED = 0x01BE;
 
     /** The names by which a group or a hold is known to the other partitions. */
     record Key(Id128 account, Id128 id) {}
@@ -85,6 +88,25 @@ interface TriedFact extends Fact {
 
     /** A hold's money has arrived, or was released. */
     record Paid(int sender, long number, Key key, long paid, long released, Posted to) implements Taken {}
+
+    /** A group has been cancelled as by {@code end}, but its id stays free. */
+    record Withdrawal(int sender, long number, Taken end) implements Taken {}
+
+    /** Reads an event of a try that waits, or has waited in vain. */
+    static TriedFact ofWait(int type, Source source) {
+        if (type == TRY_DEFERRED) {
+            return new Deferred(source.u32(), source.u64());
+        }
+        if (type == ABANDONED) {
+            if (source.u8() == 1) {
+                return taken(TRIED, source);
+            }
+            source.u8();
+            return LegFact.read(LegFact.PART_TRIED, source);
+        }
+        Taken end = (Taken) (type == LEGS_WITHDRAWN ? LegFact.read(LegFact.LEGS_ENDED, source) : taken(ENDED, source));
+        return new Withdrawal(end.sender(), end.number(), end);
+    }
 
     /** Reads an event of a type from {@link #FIRST} to {@link #LAST}. */
     static TriedFact read(int type, Source source) {

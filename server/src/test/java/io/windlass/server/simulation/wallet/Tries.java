@@ -32,6 +32,15 @@ final class Tries {
 
     /** Applies the next event; returns the outcome of an id, if the event decides one. */
     Optional<Balances.Transfer> apply(TriedFact fact, long sequence, long timeNanos) {
+        if (fact instanceof TriedFact.Withdrawal withdrawal) {
+            Balances.Transfer outcome =
+                    apply(withdrawal.end(), sequence, timeNanos).orElseThrow();
+            Violation.unless(!outcome.word().isEmpty(), "I7: a group that has moved money frees its id");
+            if (withdrawal.end() instanceof TriedFact.Ended ended) {
+                groups.withdrawn(ended.group());
+            }
+            return Optional.empty();
+        }
         if (fact instanceof LegFact legs) {
             return parts.apply(legs, sequence, timeNanos);
         }

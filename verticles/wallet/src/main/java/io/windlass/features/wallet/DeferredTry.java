@@ -20,6 +20,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
  *
  * @param branch the message, unless {@code part} is
  * @param needed the available balance with which the payer can pay, or {@link #FREE_HOLDS}
- * @param untilNanos when it is refused after all, since groups may wait for each other
+ * @param untilNanos when it gives up, since groups may wait for each other
  */
 record DeferredTry(
         Id id, Optional<TryBranch> branch, Optional<TryPart> part, Id128 payer, long needed, long untilNanos) {
@@ -55,11 +56,25 @@ record DeferredTry(
     /** Defers the refusal of a new try if it can wait; other outcomes stay as they are. */
     static Outcome<Wallets> instead(Outcome<Wallets> outcome, Wallets state, Moment moment) {
         return of(outcome, state, deadline(moment))
-                .filter(row -> rows(state).count() < ROWS_MAX && row.waits(state, 0))
-                .map(row -> Outcome.preferring(
-                        new TryDeferred(row),
-                        ((Outcome.Logged<Wallets>) outcome).events().get(0)))
+                .filter(row -> row.waits(state, 0))
+                .map(row -> rows(state).count() < ROWS_MAX
+                        ? Outcome.preferring(new TryDeferred(row), refusal(outcome))
+                        : abandon(outcome))
                 .orElse(outcome);
+    }
+
+    private static Outcome<Wallets> abandon(Outcome<Wallets> outcome) {
+        return Outcome.preferring(TryAbandoned.of(refusal(outcome)), refusal(outcome));
+    }
+
+    private static Event<Wallets> refusal(Outcome<Wallets> outcome) {
+        return ((Outcome.Logged<Wallets>) outcome).events().get(0);
+    }
+
+    /** The command that has found the try of {@code message} to depend on requests in flight. */
+    static Command<Wallets> causeOfWait(ChannelCommand<Wallets> message, Wallets state) {
+        Id id = Id.of(message.arrival());
+        return rows(state).contains(id) ? new ResumeTry(id, 0) : message;
     }
 
     private static long deadline(Moment moment) {
@@ -84,16 +99,20 @@ record DeferredTry(
         }
         return tried.failure()
                 .filter(no -> no.denial().why() == WalletRejection.INSUFFICIENT_FUNDS
-                        || no.denial().why() == WalletRejection.HOLD_IN_USE)
+                        || no.denial().why() == WalletRejection.REVERSAL_EXCEEDS_ORIGINAL
+                        || no.isPassing())
                 .map(no -> {
                     Share debit = tried.debit(no.leg());
-                    long lacking = -debit.amount() - no.denial().available();
+                    // Any unit that comes back may be that of an earlier reversal.
+                    long lacking = no.denial().why() == WalletRejection.INSUFFICIENT_FUNDS
+                            ? -debit.amount() - no.denial().available()
+                            : 1;
                     return new DeferredTry(
                             Id.of(tried.cause().arrival()),
                             tried.cause() instanceof TryBranch branch ? Optional.of(branch) : Optional.empty(),
                             tried.cause() instanceof TryPart part ? Optional.of(part) : Optional.empty(),
                             debit.account(),
-                            no.denial().why() == WalletRejection.HOLD_IN_USE
+                            no.isPassing()
                                     ? FREE_HOLDS
                                     : WalletWaits.standing(debit.account(), state)
                                                     .available()
@@ -142,15 +161,18 @@ record DeferredTry(
             Outcome<Wallets> outcome = row.message().decideNext(state, moment);
             // Before its deadline a try resumes because its hold was free. A queue that moves is no deadlock.
             boolean isRenewed = row.needed == FREE_HOLDS && row.untilNanos - moment.timeNanos() < WAIT_NANOS;
-            return of(outcome, state, isRenewed ? deadline(moment) : row.untilNanos)
-                    .filter(next -> moment.timeNanos() < row.untilNanos
-                            && !(onHold == FINAL && next.needed == FREE_HOLDS)
-                            && next.waits(state, next.payer.equals(row.payer) ? onHold : 0))
-                    // All tries that wait for a hold resume together, and one gets it. The others need no new event.
-                    .map(next -> next.needed == FREE_HOLDS && next.equals(row)
-                            ? Outcome.<Wallets>answered(Answer.done())
-                            : Outcome.logged(new TryDeferred(next)))
-                    .orElse(outcome);
+            Optional<DeferredTry> waiting = of(outcome, state, isRenewed ? deadline(moment) : row.untilNanos)
+                    .filter(next -> onHold != FINAL && next.waits(state, next.payer.equals(row.payer) ? onHold : 0));
+            if (waiting.isEmpty()) {
+                return outcome;
+            }
+            if (moment.timeNanos() >= row.untilNanos) {
+                return abandon(outcome);
+            }
+            // All tries that wait for a hold resume together, and one gets it. The others need no new event.
+            return row.needed == FREE_HOLDS && waiting.get().equals(row)
+                    ? Outcome.answered(Answer.done())
+                    : Outcome.logged(new TryDeferred(waiting.get()));
         }
 
         @Override
@@ -170,7 +192,7 @@ record DeferredTry(
 
         @Override
         public Command<Wallets> cause(Wallets state) {
-            return rows(state).contains(row.id) ? new ResumeTry(row.id, 0) : row.message();
+            return causeOfWait(row.message(), state);
         }
     }
 }

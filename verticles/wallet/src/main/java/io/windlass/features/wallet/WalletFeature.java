@@ -17,6 +17,7 @@ import io.windlass.features.wallet.holds.HearPart;
 import io.windlass.features.wallet.holds.HoldAcross;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.HoldGroupWithdrawn;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
@@ -153,6 +154,8 @@ public final class WalletFeature
                             ArchivalEvent.class,
                             OpenForStripes.StripesPlanned.class,
                             DeferredTry.TryDeferred.class,
+                            TryAbandoned.class,
+                            HoldGroupWithdrawn.class,
                             VersionGaps.VersionsSkipped.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)

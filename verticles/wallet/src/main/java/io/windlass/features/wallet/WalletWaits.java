@@ -70,7 +70,10 @@ interface WalletWaits extends WaitingFeature<Wallets> {
         if (isLocked(decided) && namesLocked(command, outcome, decided)) {
             return Optional.of(() -> namesLocked(command, outcome, decided));
         }
-        if (awaited.isEmpty() && !((WalletState) decided).hasInFlight()) {
+        if (awaited.isEmpty()
+                && !((WalletState) decided).hasInFlight()
+                && !(outcome instanceof HoldGroupEvent.HoldGroupRefused refused
+                        && refused.failure().isPassing())) {
             return Optional.empty();
         }
         Optional<FailedLeg> failure = failure(outcome);
@@ -88,7 +91,11 @@ interface WalletWaits extends WaitingFeature<Wallets> {
                         ? () -> true
                         : shortage(payer, Math.max(1, leg.amount() - denial.available()), decided, committed);
             case REVERSAL_EXCEEDS_ORIGINAL -> shortage(payer, 1, decided, committed);
-            case HOLD_IN_USE -> () -> ((HoldGroup) command).needsBusyHold(decided);
+            // A hold that is free has changed since the edge read it, and only a retry reads it again.
+            case HOLD_IN_USE ->
+                command instanceof HoldGroup group && group.needsBusyHold(decided)
+                        ? () -> group.needsBusyHold(decided)
+                        : () -> true;
             default -> () -> false;
         };
         return Optional.of(obstacle).filter(BooleanSupplier::getAsBoolean);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests meet groups whose messages have not moved yet. */
 class GroupsInFlightTest {
+    private static final String GROUP = "POST /v1/transfers/group";
     private static final String LATER = JsonText.of(Unavailable.IN_FLIGHT);
 
     private final PartitionedWallet wallet = new PartitionedWallet().funded();
@@ -53,6 +54,79 @@ class GroupsInFlightTest {
         wallet.checkRest();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aGroupThatWaitsInVainLeavesItsIdFreeAndIsListedOnce(boolean placesHold) {
+        wallet.act(in(3), "freeze", "direction", "both");
+        Map<String, String> second = new HashMap<>(leg(in(2), in(4), "9.00"));
+        if (placesHold) {
+            second.putAll(Map.of("op", "hold", "hold_id", "h"));
+        }
+        Map<String, Object> group = Map.of(
+                "transaction_id",
+                "g",
+                "reference",
+                "r",
+                "wait",
+                "decided",
+                "legs",
+                List.of(leg(in(1), in(4), "1.00"), second));
+        wallet.call(GROUP, group);
+        wallet.transfer("doomed", in(2), in(3), "9.00");
+
+        outwaitPartition3();
+
+        wallet.stands(in(1), "10.00", "0.00", "0.00");
+        wallet.stands(in(4), "10.00", "0.00", "0.00");
+        assertEquals(LATER, wallet.call(GROUP, group));
+        wallet.transfer("between", in(1), "bank", "1.00", "reference", "r");
+        wallet.carryAll();
+        wallet.call(GROUP, group);
+        wallet.checkRest();
+        has(wallet.call(GROUP, group), "SUCCEEDED");
+        has(wallet.read(in(1), "/statement"), "'transaction_id':'g'", "fund-1");
+        String listed = wallet.call("GET /v1/transfers", Map.of("reference", "r"));
+        assertEquals(placesHold ? 2 : 3, listed.split("SUCCEEDED", -1).length - 1, listed);
+    }
+
+    @Test
+    void aGroupWhoseHoldStaysBusyIsPaidByItsRetry() {
+        wallet.hold("h", in(2), "", "2.00");
+        wallet.onHold("capture", "h", in(2), "slow", "to_account", in(3), "amount", "1.00");
+        Object[] legs = {leg(in(1), in(4), "1.00"), captureFor(in(4))};
+        wallet.group("g", legs);
+
+        outwaitPartition3();
+        wallet.carryAll();
+
+        has(wallet.finish("g", legs), "SUCCEEDED");
+        wallet.stands(in(4), "12.00", "0.00", "0.00");
+        wallet.checkRest();
+    }
+
+    @Test
+    void aGroupWhoseFundingHoldHasChangedIsPaidByItsRetry() {
+        wallet.hold("h", in(2), "", "5.00");
+        Object[] legs = {leg(in(1), "bank", "1.00"), captureFor(in(4)), leg(in(4), "bank", "12.00")};
+        wallet.group("g", legs);
+        wallet.onHold("capture", "h", in(2), "first", "to_account", "bank", "amount", "1.00");
+        wallet.carryAll();
+
+        has(wallet.finish("g", legs), "SUCCEEDED");
+        wallet.stands(in(4), "2.00", "0.00", "0.00");
+        wallet.checkRest();
+    }
+
+    private void outwaitPartition3() {
+        wallet.carryAll(3);
+        wallet.pass(Duration.ofSeconds(10));
+        wallet.carryAll(3);
+    }
+
+    private static Map<String, String> captureFor(String to) {
+        return Map.of("op", "capture", "hold_id", "h", "from_account", in(2), "to_account", to);
+    }
+
     @Test
     void aTryDoesNotWaitForAnOpenHold() {
         wallet.hold("h", in(2), "", "5.00");
@@ -80,7 +154,7 @@ class GroupsInFlightTest {
         }
 
         has(wallet.group("a", first), "SUCCEEDED");
-        has(wallet.group("b", second), "insufficient-funds");
+        has(wallet.finish("b", second), "insufficient-funds");
         wallet.checkRest();
     }
 

@@ -187,6 +187,7 @@ class WalletLayoutTest {
                 "TryDeferred",
                 new DeferredTry.TryDeferred(new DeferredTry(
                         DeferredTry.Id.of(tried.arrival()), Optional.of(tried), Optional.empty(), UUID.value(), 5, 6)));
+        samples.put("TryAbandoned", TryAbandoned.of(HoldSamples.all().get("BranchTried")));
         samples.put("VersionsSkipped", new VersionGaps.VersionsSkipped(new VersionGaps.SkipVersions(0x11), 0x12));
         OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
         samples.put("StripesPlanned", new OpenForStripes.StripesPlanned(new OpenForStripes(bank), 0x66));

@@ -34,7 +34,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 id,
                 payers,
                 Optional.of(transfers.get(0)),
-                intent(places -> new GroupTransfer(legs(transfers, places), isAwaited, false)));
+                intent(places -> new GroupTransfer(legs(transfers, places), waits(places), false)));
         return request.spread(first -> partitions ->
                 new RemotePayers(transfers, routes, partitions).await().then(() -> request.begin(partitions, first)));
     }
@@ -47,7 +47,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 id,
                 payers,
                 group.routedBy(),
-                intent(places -> new HoldGroup(id, tenant(), placed(legs, places), isAwaited)));
+                intent(places -> new HoldGroup(id, tenant(), placed(legs, places), waits(places))));
         return request.spread(first -> partitions -> new RemotePayers(group.spent(), routes, partitions)
                 .await()
                 .then(() -> fund(request, partitions, first)));
@@ -67,8 +67,15 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                                 id,
                                 request.payers(),
                                 request.routedBy(),
-                                new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, isAwaited)))
+                                new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, group.isAwaited())))
                         .begin(partitions, first));
+    }
+
+    /** A payer in another partition can make the group withdraw, which its client has to hear. */
+    private boolean waits(Verb.Places places) {
+        int coordinator = places.of(routes.get(0).ids().get(0));
+        return isAwaited
+                || routes.stream().anyMatch(route -> places.of(route.ids().get(0)) != coordinator);
     }
 
     private int tenant() {

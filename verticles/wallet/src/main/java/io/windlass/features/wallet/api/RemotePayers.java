@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds back a new group while a payer outside its coordinator's partition lacks only money in flight. Its id stays
- * free however long that takes, whereas a group that has begun can wait only for some seconds.
+ * Holds back a new group while a payer outside its coordinator's partition lacks only money in flight. It reserves
+ * nothing meanwhile, and its id stays free also in format 4.
  */
 final class RemotePayers {
     private final Transfer first;

@@ -28,6 +28,7 @@ import io.windlass.features.wallet.tcc.BranchEnded;
 import io.windlass.features.wallet.tcc.BranchTried;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.GroupHeard;
+import io.windlass.features.wallet.tcc.GroupWithdrawn;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -64,6 +65,7 @@ public final class EventTypes {
             AccountOrdered.class,
             HoldEvent.class,
             GroupHeard.class,
+            GroupWithdrawn.class,
             BranchTried.class,
             BranchEnded.class,
             BranchPaid.class,

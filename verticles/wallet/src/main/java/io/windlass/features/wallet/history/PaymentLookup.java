@@ -99,9 +99,11 @@ record PaymentLookup(
                     LongStream.rangeClosed(first, last).boxed().toList(), index -> {
                         AgeingLists.Entry entry =
                                 state.lists().find(name, index).orElseThrow();
-                        return add(
-                                entry.sequence() + 1,
-                                state.lookUp(entry.bytes().u128(), entry.bytes().u128()));
+                        long payment =
+                                state.lookUp(entry.bytes().u128(), entry.bytes().u128());
+                        // The entry of a withdrawn group counts for the page, but leads to no payment.
+                        boolean isSpare = payment == 0 || found.containsValue(payment);
+                        return add(entry.sequence() + 1, isSpare ? entry.sequence() : payment);
                     });
         }
 

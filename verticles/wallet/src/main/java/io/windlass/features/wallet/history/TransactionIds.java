@@ -18,6 +18,7 @@ import io.windlass.features.wallet.saga.ReserveRefused;
 import io.windlass.features.wallet.tcc.BranchEnded;
 import io.windlass.features.wallet.tcc.BranchTried;
 import io.windlass.features.wallet.tcc.GroupEvent;
+import io.windlass.features.wallet.tcc.GroupWithdrawn;
 import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
@@ -57,6 +58,9 @@ final class TransactionIds {
         }
         if (event instanceof CreditDecided credit) {
             return Optional.of(credit.cause().transfer());
+        }
+        if (event instanceof GroupWithdrawn withdrawn) {
+            return Optional.of(withdrawn.open().group().first());
         }
         if (event instanceof GroupEvent group) {
             return Optional.of(group.group().first());

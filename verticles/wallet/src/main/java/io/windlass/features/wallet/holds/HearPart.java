@@ -42,9 +42,13 @@ public record HearPart(
         if (!open.isOver()) {
             return Outcome.logged(new PartHeard(this));
         }
-        return Outcome.logged(
-                open.capture().isPresent()
-                        ? new CaptureEvent.CaptureEnded(this, open)
-                        : new HoldGroupEvent.HoldGroupEnded(this, open));
+        if (open.capture().isPresent()) {
+            return Outcome.logged(new CaptureEvent.CaptureEnded(this, open));
+        }
+        HoldGroupEvent ended = new HoldGroupEvent.HoldGroupEnded(this, open);
+        return open.group().isAwaited()
+                        && open.failure().filter(FailedLeg::isPassing).isPresent()
+                ? Outcome.preferring(new HoldGroupWithdrawn(this, open), ended)
+                : Outcome.logged(ended);
     }
 }

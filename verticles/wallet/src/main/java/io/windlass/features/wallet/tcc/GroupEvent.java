@@ -180,6 +180,12 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
         @Override
         public void evolve(Wallets state, Moment moment) {
+            close(state, moment);
+            state.decide(group().first().decided(moment));
+        }
+
+        /** Ends the group without deciding its id. */
+        void close(Wallets state, Moment moment) {
             state.channels().receive(cause.arrival());
             post(state, moment);
             TccGroups.of(state).end(open.id());
@@ -187,7 +193,6 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
                 group().reverse(state, true);
                 open.tried().forEach(other -> BranchEnded.order(state, moment, open, other, false));
             }
-            state.decide(group().first().decided(moment));
         }
 
         @Override

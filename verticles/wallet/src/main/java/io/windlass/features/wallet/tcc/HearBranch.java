@@ -43,6 +43,11 @@ public record HearBranch(
         boolean isConfirmed = group.failure().isEmpty();
         List<Share> own = Share.of(group.group().legs(), Leg.HERE);
         List<Posting> postings = new Changes(state).end(own, isConfirmed).postings();
+        if (group.group().isAwaited()
+                && group.failure().filter(FailedLeg::isPassing).isPresent()) {
+            return Outcome.preferring(
+                    new GroupWithdrawn(this, group, postings), new GroupEvent.GroupEnded(this, group, postings));
+        }
         return Outcome.logged(
                 isConfirmed
                         ? new GroupHeard(this, true, own, postings)

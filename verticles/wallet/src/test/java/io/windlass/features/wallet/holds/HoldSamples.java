@@ -29,6 +29,7 @@ import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.GroupHeard;
 import io.windlass.features.wallet.tcc.GroupTransfer;
+import io.windlass.features.wallet.tcc.GroupWithdrawn;
 import io.windlass.features.wallet.tcc.HearBranch;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
@@ -112,6 +113,7 @@ public final class HoldSamples {
         samples.put("GroupRefused", new GroupEvent.GroupRefused(group, failure));
         samples.put("GroupBegun", new GroupEvent.GroupBegun(group, postings));
         samples.put("GroupHeard", new GroupHeard(hear, true, shares, postings));
+        samples.put("GroupWithdrawn", new GroupWithdrawn(hear, open.heard(hear), postings));
         samples.put("GroupEnded", new GroupEvent.GroupEnded(hear, open.heard(hear), postings));
         samples.put(
                 "BranchTried",
@@ -149,6 +151,7 @@ public final class HoldSamples {
         samples.put("HoldGroupMoved", new HoldGroupEvent.HoldGroupMoved(group, applied));
         samples.put("HoldGroupRefused", new HoldGroupEvent.HoldGroupRefused(group, failure));
         samples.put("HoldGroupBegun", new HoldGroupEvent.HoldGroupBegun(group, order, reserved));
+        samples.put("HoldGroupWithdrawn", new HoldGroupWithdrawn(hear, open));
         samples.put("HoldGroupEnded", new HoldGroupEvent.HoldGroupEnded(hear, open));
         samples.put("PartTried", new PartTried(new TryPart(arrival, part), Optional.of(failure), reserved));
         samples.put("PartEnded", new PartEnded(new EndPart(arrival, id, true), applied));
