@@ -1,6 +1,7 @@
 package io.windlass.server.it.wallet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.server.it.harness.Bodies;
@@ -12,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +65,31 @@ class InFlightIT {
             noTransferSlipsPastIfVersion(http);
             sharesAreCheckedAndSweptOnce(http);
             aDatedBatchKeepsItsOrder(http);
+            retriesFinishALongChainOfUnawaitedCredits(http);
         }
+    }
+
+    private static void retriesFinishALongChainOfUnawaitedCredits(Client http) {
+        String relay = B + ":relay";
+        http.put("/v1/accounts/" + relay, "{\"currency\":\"USD\",\"affinity\":true}")
+                .expect(201);
+        http.post("/v1/transfers", Bodies.transfer("bank", A, "150", "stock")).expect(200);
+        String batch = IntStream.range(0, 150)
+                .mapToObj(i -> Bodies.transfer(A, relay, "1", "in" + i)
+                                .replace(
+                                        "}",
+                                        ",\"wait\":\"decided\",\"strategy\":\"" + (i % 2 == 0 ? "saga" : "tcc")
+                                                + "\"},")
+                        + Bodies.transfer(relay, "bank", "1", "out" + i))
+                .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
+        int paid = 0;
+        while (paid < 300) {
+            String answer = http.post("/v1/transfers/batch", batch).body();
+            int before = paid;
+            paid = answer.split("SUCCEEDED", -1).length - 1;
+            assertTrue(paid > before && !answer.contains("insufficient-funds") && !answer.contains("PENDING"), answer);
+        }
+        http.get("/v1/accounts/" + relay).has("/posted", "0.00");
     }
 
     private static void aDatedBatchKeepsItsOrder(Client http) {

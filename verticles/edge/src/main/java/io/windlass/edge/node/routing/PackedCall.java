@@ -25,6 +25,7 @@ final class PackedCall<S> {
     private final List<PartitionVerticle> partitions;
     private final Forwarding forwarding;
     private final Submissions submissions;
+    private final long begunNanos = System.nanoTime();
     private int round;
     private boolean hasLater;
     private boolean isStopped;
@@ -95,15 +96,17 @@ final class PackedCall<S> {
             home.put(() -> refuse(packed, NodeReplies.failed(), onDone));
             return;
         }
-        long begun = System.nanoTime();
         IndexesByPartition.Sender sender = (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
         new ReadBefore<>(feature, packed, partitions, forwarding, home)
-                .start(() -> shares.send(home, sender, hasLater ? () -> nextRound(home, onDone, begun) : onDone));
+                .start(() -> shares.send(home, sender, hasLater ? () -> nextRound(home, onDone) : onDone));
     }
 
-    /** Later rounds depend on the outcomes of this one. If it took long, it may have left commands pending. */
-    private void nextRound(Mailbox<Runnable> home, Runnable onDone, long begun) {
-        isStopped = System.nanoTime() - begun
+    /**
+     * Later rounds depend on the outcomes of this one. A round may wait for three quarters of the call's time, and then
+     * leaves commands pending, so rounds begin only in the first quarter.
+     */
+    private void nextRound(Mailbox<Runnable> home, Runnable onDone) {
+        isStopped = System.nanoTime() - begunNanos
                         > partitions.get(0).settings().limits().waitNanos() / 4
                 || IntStream.range(0, packed.count())
                         .anyMatch(i -> packed.round(i) == round

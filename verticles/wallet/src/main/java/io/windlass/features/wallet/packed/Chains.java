@@ -3,13 +3,19 @@ package io.windlass.features.wallet.packed;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.holds.SpendableFunds;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.packed.PackedCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -51,6 +57,14 @@ final class Chains {
         Id128 payee(int index);
 
         long amount(int index);
+
+        Id128 transactionId(int index);
+
+        /** See {@link PackedCommands#unavailable}. */
+        Optional<Unavailable.Reason> unavailable(int index);
+
+        /** Answers an item before it is routed. */
+        void refuse(Answer answer, int index);
     }
 
     /** An account after the items that have a round so far. */
@@ -120,25 +134,67 @@ final class Chains {
 
     /** The steps of {@code claims}, then those that find the round of each transfer. */
     Optional<Plan<Wallets>> after(Optional<Plan<Wallets>> claims, Consumer<int[]> found) {
+        Optional<Plan<Wallets>> claimed =
+                claims.map(plan -> any -> plan.begin(partitions).then(this::postponeDependents));
         if (linkedByHome.isEmpty()) {
-            return claims;
+            return claimed;
         }
-        Plan<Wallets> before = claims.orElse(any -> Plan.done(Plan.OK));
+        Plan<Wallets> before = claimed.orElse(any -> Plan.done(Plan.OK));
         return Optional.of(any -> before.begin(partitions)
-                .then(() -> SpendableFunds.read(tenant, linkedByHome))
-                .map(funds -> {
-                    found.accept(rounds(funds));
+                .then(() -> readRounds(new BitSet()))
+                .then(this::withoutDecided)
+                .map(rounds -> {
+                    found.accept(rounds);
                     return Plan.OK;
                 }));
     }
 
-    private int[] rounds(List<SpendableFunds> funds) {
+    /** Leaves to a retry the items that could overtake a credit whose id was not claimed, or one another. */
+    private Step<Wallets, Answer> postponeDependents() {
+        Set<Id128> unsettled = new HashSet<>();
+        Set<Id128> postponedPayers = new HashSet<>();
+        for (int i = 0; i < batch.count(); i++) {
+            if (batch.partition(i, partitions) == PackedCommands.NOBODY) {
+                if (batch.unavailable(i).isPresent()) {
+                    unsettled.add(batch.payee(i));
+                }
+            } else if (!unsettled.isEmpty()
+                    && (unsettled.contains(batch.payer(i)) || postponedPayers.contains(batch.payee(i)))) {
+                batch.refuse(Unavailable.IN_FLIGHT, i);
+                postponedPayers.add(batch.payer(i));
+                unsettled.add(batch.payer(i));
+                unsettled.add(batch.payee(i));
+            }
+        }
+        return Plan.done(Plan.OK);
+    }
+
+    /**
+     * A long chain may be the retry of one that ran out of time, and must not spend its rounds on the same items. The
+     * funds are read anew, so that they include all that was found decided.
+     */
+    private Step<Wallets, int[]> withoutDecided(int[] rounds) {
+        return Arrays.stream(rounds).allMatch(round -> round <= 1)
+                ? Plan.done(rounds)
+                : DecidedItems.find(batch, tenant, partitions)
+                        .then(decided -> decided.isEmpty() ? Plan.done(rounds) : readRounds(decided));
+    }
+
+    private Step<Wallets, int[]> readRounds(BitSet decided) {
+        return SpendableFunds.read(tenant, linkedByHome).map(funds -> rounds(funds, decided));
+    }
+
+    private int[] rounds(List<SpendableFunds> funds, BitSet decided) {
+        if (!decided.isEmpty()) {
+            // The first plan has left its notes.
+            Arrays.setAll(linked, slot -> linked[slot] == null ? null : new LinkedPayer());
+        }
         funds.forEach(one -> linked[slot(one.account())].left = one.available());
 
         int[] rounds = new int[batch.count()];
         for (int i = 0; i < rounds.length; i++) {
             LinkedPayer payer = linked[slot(batch.payer(i))];
-            if (payer != null && batch.amount(i) > 0) {
+            if (payer != null && batch.amount(i) > 0 && !decided.get(i)) {
                 rounds[i] = place(i, payer);
             }
         }

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.rule.CommandId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,7 +44,22 @@ class ChainsTest {
         }
     }
 
-    private record OrderList(List<Order> all) implements Chains.Batch {
+    private record OrderList(List<Order> all, Set<Integer> refused) implements Chains.Batch {
+        @Override
+        public Id128 transactionId(int index) {
+            return CommandId.of("o" + all.get(index).id).value();
+        }
+
+        @Override
+        public Optional<Unavailable.Reason> unavailable(int index) {
+            return Optional.of(Unavailable.Reason.OVERLOADED).filter(any -> refused.contains(index));
+        }
+
+        @Override
+        public void refuse(Answer answer, int index) {
+            refused.add(index);
+        }
+
         @Override
         public int count() {
             return all.size();
@@ -50,6 +67,9 @@ class ChainsTest {
 
         @Override
         public int partition(int index, int partitions) {
+            if (refused.contains(index)) {
+                return PackedCommands.NOBODY;
+            }
             return all.get(index).crosses() ? PackedCommands.SEVERAL : home(index, partitions);
         }
 
@@ -173,6 +193,43 @@ class ChainsTest {
         assertArrayEquals(new int[ring.size()], rounds(ring, true));
     }
 
+    @Test
+    void aRetrySpendsNoRoundsOnDecidedItems() {
+        List<Order> rally = IntStream.range(0, 7)
+                .mapToObj(i -> new Order(i, in(1 + i % 2), in(2 - i % 2), i == 0 ? 1_000 : 2_000))
+                .toList();
+        assertArrayEquals(new int[] {0, 1, 2, 3, 4, 5, 6}, rounds(rally, true));
+
+        for (Order order : rally.subList(0, 5)) {
+            wallet.carryAll();
+            wallet.transfer("o" + order.id, order.from, order.to, Long.toString(order.cents / 100));
+        }
+
+        assertArrayEquals(new int[] {0, 0, 0, 0, 0, 1, 2}, rounds(rally, true), "the fifth is still pending");
+    }
+
+    @Test
+    void nothingOvertakesACreditWhoseIdCouldNotBeClaimed() {
+        OrderList batch = new OrderList(
+                List.of(
+                        new Order(0, in(1), BANK, 1),
+                        new Order(1, BANK, in(1), 500),
+                        new Order(2, in(1), BANK, 1_200),
+                        new Order(3, in(1) + ":a", in(1), 1),
+                        new Order(4, in(2), BANK, 1)),
+                new HashSet<>());
+        Plan<Wallets> claims = partitions -> {
+            batch.refuse(Unavailable.IN_FLIGHT, 1);
+            return Plan.done(Plan.OK);
+        };
+        Plan<Wallets> plan = new Chains(batch, 0, PARTITIONS)
+                .after(Optional.of(claims), rounds -> {})
+                .orElseThrow();
+
+        assertEquals(Plan.OK, Plans.runAlone(plan, read -> Plan.OK, write -> Plan.OK));
+        assertEquals(Set.of(1, 2, 3), batch.refused);
+    }
+
     /** The bank repeats no id, since claims refuse such items before the rounds. */
     private static List<Order> draw(Random random) {
         List<Order> orders = new ArrayList<>();
@@ -187,7 +244,7 @@ class ChainsTest {
 
     private int[] rounds(List<Order> orders, boolean canRead) {
         int[] rounds = new int[orders.size()];
-        new Chains(new OrderList(orders), 0, PARTITIONS)
+        new Chains(new OrderList(orders, Set.of()), 0, PARTITIONS)
                 .after(Optional.empty(), found -> Arrays.setAll(rounds, i -> found[i]))
                 .ifPresent(plan -> assertEquals(
                         Plan.OK,
