@@ -62,7 +62,9 @@ public final class PreferredLeader {
         if (preferred.equals(self)) {
             return Optional.empty();
         }
-        if (!isReachable.test(preferred) || (followed != partition && !lead.isAtHome(followed))) {
+        if (!isReachable.test(preferred)
+                || lead.isResting(preferred)
+                || (followed != partition && !lead.isAtHome(followed))) {
             patience = STEADY_LOOKS;
             looks = 0;
         } else if (standing.isLeading()) {

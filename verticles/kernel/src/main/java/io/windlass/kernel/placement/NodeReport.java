@@ -22,6 +22,7 @@ import java.util.TreeSet;
  * @param leads the partitions that it leads
  * @param sick the held partitions whose groups cannot count on its replica; 0.3.0 reports none
  * @param busy the partitions whose lead has filled their event loop; 0.4.0 reports none
+ * @param isResting whether it has lately been asked to hand over its leads
  */
 public record NodeReport(
         PlacementSettings settings,
@@ -32,7 +33,8 @@ public record NodeReport(
         SortedSet<Integer> filling,
         SortedMap<Integer, Lead> leads,
         SortedSet<Integer> sick,
-        SortedSet<Integer> busy) {
+        SortedSet<Integer> busy,
+        boolean isResting) {
     /** Whether it has a partition other than the placement's own. */
     boolean hasData() {
         return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
@@ -66,6 +68,7 @@ public record NodeReport(
         sick.forEach(sink::u16);
         sink.u16(busy.size());
         busy.forEach(sink::u16);
+        sink.u8(isResting ? 1 : 0);
     }
 
     static NodeReport read(Source source) {
@@ -78,32 +81,25 @@ public record NodeReport(
                 source.u8(),
                 source.u64(),
                 numbers(source));
-        NodeReport read = new NodeReport(
-                settings,
-                source.u16(),
-                source.text(),
-                source.u64(),
-                new TreeSet<>(numbers(source)),
-                new TreeSet<>(numbers(source)),
-                new TreeMap<>(),
-                new TreeSet<>(),
-                new TreeSet<>());
+        int format = source.u16();
+        String cluster = source.text();
+        long placement = source.u64();
+        SortedSet<Integer> held = new TreeSet<>(numbers(source));
+        SortedSet<Integer> filling = new TreeSet<>(numbers(source));
 
+        SortedMap<Integer, Lead> leads = new TreeMap<>();
         for (int left = source.u16(); left > 0; left--) {
             int partition = source.u16();
             Lead lead = new Lead(source.u32(), names(source), new TreeMap<>());
             for (int learners = source.u8(); learners > 0; learners--) {
                 lead.learners().put(source.text(), source.u8());
             }
-            read.leads.put(partition, lead);
+            leads.put(partition, lead);
         }
-        if (source.remaining() > 0) {
-            read.sick.addAll(numbers(source));
-        }
-        if (source.remaining() > 0) {
-            read.busy.addAll(numbers(source));
-        }
-        return read;
+        SortedSet<Integer> sick = new TreeSet<>(source.remaining() > 0 ? numbers(source) : List.of());
+        SortedSet<Integer> busy = new TreeSet<>(source.remaining() > 0 ? numbers(source) : List.of());
+        boolean isResting = source.remaining() > 0 && source.u8() == 1;
+        return new NodeReport(settings, format, cluster, placement, held, filling, leads, sick, busy, isResting);
     }
 
     private static void write(Sink sink, List<String> names) {

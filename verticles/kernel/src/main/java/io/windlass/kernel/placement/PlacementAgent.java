@@ -33,6 +33,7 @@ public final class PlacementAgent {
     private static final long ALONE_NANOS = 1_000_000_000L;
 
     private static final long RESTART_NANOS = 1_000_000_000L;
+    private static final long REST_NANOS = 300_000_000_000L;
     private static final int SNAPSHOT_INTERVAL = 1_000;
 
     private final PlacementSettings settings;
@@ -50,6 +51,7 @@ public final class PlacementAgent {
     private Optional<PlacementLog> log = Optional.empty();
     private boolean isRunning;
     private boolean isAwake;
+    private long restsUntilNanos;
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile ClusterMemory memory = ClusterMemory.UNKNOWN;
 
@@ -71,6 +73,7 @@ public final class PlacementAgent {
         this.host = host;
         this.loop = world.partitionLoop();
         this.gossip = new Gossip(settings, peers, world.clock(), new Messages());
+        this.restsUntilNanos = world.clock().monotonicNanos();
         this.edits = new Edits(gossip, world.clock());
     }
 
@@ -148,9 +151,12 @@ public final class PlacementAgent {
         });
     }
 
-    /** Gives the lead of the placement's group to another node. */
+    /** Gives the lead of the placement's group to another node, and asks for no lead for five minutes. */
     public void handOver() {
-        loop.execute(() -> log.ifPresent(PlacementLog::handOver));
+        loop.execute(() -> {
+            restsUntilNanos = world.clock().monotonicNanos() + REST_NANOS;
+            log.ifPresent(PlacementLog::handOver);
+        });
     }
 
     /** Stops for good; {@code onDone} runs when the files are closed. */
@@ -233,7 +239,8 @@ public final class PlacementAgent {
                 filling,
                 leads,
                 sick,
-                busy);
+                busy,
+                restsUntilNanos - world.clock().monotonicNanos() > 0);
     }
 
     private void startReplicas() {

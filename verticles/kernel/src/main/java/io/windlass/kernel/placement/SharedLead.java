@@ -42,6 +42,11 @@ public record SharedLead(ClusterView view, List<String> all) {
         return view.leader(partition).equals(Optional.of(home(partition)));
     }
 
+    /** Whether a node wants no lead, since it has handed over for maintenance. */
+    public boolean isResting(String node) {
+        return view.isUp(node) && view.reports().get(node).isResting();
+    }
+
     private Set<String> nodes(int partition) {
         return Set.copyOf(view.placement().of(partition).map(Assignment::target).orElse(all));
     }

@@ -187,7 +187,8 @@ class ClusterMemoryTest {
                         new TreeSet<>(),
                         new TreeMap<>(),
                         new TreeSet<>(),
-                        new TreeSet<>()));
+                        new TreeSet<>(),
+                        false));
     }
 
     private void place(int partition, String nodes, String target) {

@@ -19,11 +19,18 @@ class SharedLeadTest {
         assertEquals(4003, withBusy(4002).followed(4003));
     }
 
+    @Test
+    void theOtherNodesLearnThatANodeRests() {
+        assertEquals(
+                List.of("a"), NODES.stream().filter(withBusy(4002)::isResting).toList());
+    }
+
     private static SharedLead withBusy(int partition) {
         var settings = new PlacementSettings("a", "", "", "", NODES, 0, 1, List.of());
         var held = new TreeSet<>(List.of(partition));
         Sink sink = new Sink(256);
-        new NodeReport(settings, 5, "", 0, held, new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), held).write(sink);
+        new NodeReport(settings, 5, "", 0, held, new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), held, true)
+                .write(sink);
         NodeReport received = NodeReport.read(new Source(sink.toBytes()));
         return new SharedLead(new ClusterView(Placement.NONE, new TreeMap<>(Map.of("a", received))), NODES);
     }
