@@ -229,7 +229,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Partition {{ $labels.partition }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }}"
-          description: "Add disk, or add nodes and spread requests over them. Split money or live only if windlass cluster split --dry-run says that it helps: a split cannot be undone."
+          description: "Add disk, or add nodes and spread requests over them."
+
+      - alert: WindlassSplitAdvised
+        expr: avg_over_time(windlass_split_advised[30m]) > 0.6
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A split of {{ $labels.group }} would relieve {{ $labels.instance }}"
+          description: "Read its price with windlass cluster split --dry-run, then split. A split cannot be undone."
 
       - alert: WindlassHeapNearlyFull
         expr: jvm_gc_overhead{job="windlass"} > 0.2

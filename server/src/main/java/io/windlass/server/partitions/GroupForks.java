@@ -93,6 +93,12 @@ final class GroupForks {
         return answer.future();
     }
 
+    /** Whether a dry run advises to split a group. */
+    Future<Boolean> wouldHelp(GroupKind kind) {
+        return split(kind.groupName(), 2 * maker.config().groups().of(kind).partitions(), true)
+                .map(SplitPrice::isAdvisedBy);
+    }
+
     /** See {@link SplitSteps#progress}. */
     List<Document> progress() {
         return steps.progress();

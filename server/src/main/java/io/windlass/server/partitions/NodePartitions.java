@@ -52,6 +52,7 @@ public final class NodePartitions {
     private final GroupForks forks;
     private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
     private final OpenGroups openings;
+    private final SplitAdviser adviser;
     private final Restarts foundings = new Restarts();
     private volatile long sharing = -1;
     private volatile boolean isComplete;
@@ -70,6 +71,7 @@ public final class NodePartitions {
         this.openings = new OpenGroups(maker, this);
         this.threads = maker.threads(sends -> peers.ifPresent(network -> network.execute(sends)));
         this.forks = new GroupForks(context, maker, this, new ForkedFiles(maker.disk(), counts), peers);
+        this.adviser = new SplitAdviser(maker.registry(), forks::wouldHelp);
     }
 
     /**
@@ -83,6 +85,7 @@ public final class NodePartitions {
 
     private void share() {
         follow();
+        adviser.look();
         if (founded.containsKey(GroupKind.MONEY) && founded.get(GroupKind.MONEY).succeeded()) {
             all.values().forEach(NodePartition::share);
         }

@@ -1,5 +1,6 @@
 package io.windlass.server.partitions;
 
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.split.Division.Traffic;
@@ -10,11 +11,12 @@ import java.util.stream.IntStream;
 /**
  * The costs and gains of a split, from samples.
  *
+ * @param plan names the children
  * @param rows of each child, in order
  * @param traffic of each parent
  * @param hasSpareNodes whether there are more nodes than the group has replicas
  */
-record SplitPrice(List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes) implements Document {
+record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes) implements Document {
     private static final int KEPT_PERCENT_MAX = 80;
 
     /** A Saga costs about 4.5 local transfers, so with more of them a child works as hard as a parent without any. */
@@ -25,19 +27,33 @@ record SplitPrice(List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes)
     @Override
     public void write(DocumentWriter out) {
         long all = rows.stream().mapToLong(Long::longValue).sum();
-        long transfers = traffic.stream().mapToLong(Traffic::transfers).sum();
-        long crossing = percent(traffic.stream().mapToLong(Traffic::crossing).sum(), transfers);
+        plan.write(out);
         out.decimals("rows_percent", rows.stream().map(own -> percent(own, all)).toList(), 0);
-        if (transfers > 0) {
-            out.number("sampled_transfers", transfers);
-            out.number("crossing_percent", crossing);
+        if (transfers() > 0) {
+            out.number("sampled_transfers", transfers());
+            out.number("crossing_percent", crossing());
         }
-        SplitAdvice advice = advice(crossing);
+        SplitAdvice advice = advice();
         out.flag("helps", advice.helps);
         out.text("reason", advice.reason);
     }
 
-    private SplitAdvice advice(long crossing) {
+    /** Whether {@code answer} is that of a dry run which advises the split. */
+    static boolean isAdvisedBy(Answer answer) {
+        return answer instanceof Answer.Accepted done
+                && done.document() instanceof SplitPrice price
+                && price.advice().helps;
+    }
+
+    private long transfers() {
+        return traffic.stream().mapToLong(Traffic::transfers).sum();
+    }
+
+    private long crossing() {
+        return percent(traffic.stream().mapToLong(Traffic::crossing).sum(), transfers());
+    }
+
+    private SplitAdvice advice() {
         long largest = IntStream.range(0, rows.size() / 2)
                 .mapToLong(parent -> rows.get(2 * parent) + rows.get(2 * parent + 1))
                 .max()
@@ -49,7 +65,7 @@ record SplitPrice(List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes)
         if (kept > KEPT_PERCENT_MAX) {
             return new SplitAdvice(false, "the largest partition would keep " + kept + "% of its size");
         }
-        if (crossing <= CROSSING_PERCENT_MAX) {
+        if (crossing() <= CROSSING_PERCENT_MAX) {
             return new SplitAdvice(true, "the rows divide, so more processors or nodes can share the work");
         }
         return hasSpareNodes

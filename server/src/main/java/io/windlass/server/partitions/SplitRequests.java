@@ -98,14 +98,11 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
                 && partitions.cluster().reports().size() > placement.replicas() * group.partitions();
         return ifAccepted(
                 replies,
-                () -> Future.succeededFuture(Answer.done(out -> {
-                    plan(children).write(out);
-                    new SplitPrice(
-                                    rows.stream().flatMap(List::stream).toList(),
-                                    traffic.stream().flatMap(Collection::stream).toList(),
-                                    hasSpareNodes)
-                            .write(out);
-                })));
+                () -> Future.succeededFuture(Answer.done(new SplitPrice(
+                        plan(children),
+                        rows.stream().flatMap(List::stream).toList(),
+                        traffic.stream().flatMap(Collection::stream).toList(),
+                        hasSpareNodes))));
     }
 
     private <S> Collection<Traffic> traffic(PartitionGroup group, Feature<S> feature, List<Future<Reply>> replies) {
