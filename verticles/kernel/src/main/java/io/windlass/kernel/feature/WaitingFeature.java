@@ -20,6 +20,11 @@ public interface WaitingFeature<S> extends Feature<S> {
     /** The subjects that a command gives to. */
     List<?> targets(Command<S> command);
 
+    /** Whether a command that would log nothing also waits behind those with its sources. */
+    default boolean ordersUnlogged() {
+        return false;
+    }
+
     /** Whether even commands that succeed may have to wait now. */
     boolean isLocked(S decided);
 

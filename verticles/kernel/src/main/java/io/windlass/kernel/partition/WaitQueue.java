@@ -45,12 +45,15 @@ final class WaitQueue {
      */
     <S> boolean add(WaitingCommand<S> one, Outcome<S> outcome) {
         Hosted<S> hosted = one.hosted();
-        if (!(outcome instanceof Outcome.Logged<S> logged)
-                || !(hosted.feature() instanceof WaitingFeature<S> feature)) {
+        if (!(hosted.feature() instanceof WaitingFeature<S> feature)
+                || !(outcome instanceof Outcome.Logged<S> || feature.ordersUnlogged())) {
             return false;
         }
         Optional<BooleanSupplier> obstacle = Optional.empty();
         if (sources.isEmpty() || Collections.disjoint(sources, feature.sources(one.command(), hosted.decided()))) {
+            if (!(outcome instanceof Outcome.Logged<S> logged)) {
+                return false;
+            }
             Event<S> last = logged.events().get(logged.events().size() - 1);
             obstacle = feature.obstacle(one.command(), last, hosted.decided(), hosted.committed(), targets);
             if (obstacle.isEmpty()) {

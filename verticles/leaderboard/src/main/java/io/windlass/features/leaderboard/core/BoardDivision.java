@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
+import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
@@ -40,6 +41,7 @@ public final class BoardDivision {
         return Ranges.CHANNELS
                 .divide(new Division<Leaderboards>())
                 .prepared(KeyRule::keepTogether)
+                .drained(KeyLock.ROWS)
                 .awaiting(state -> !state.winners().hasSpreadTallies())
                 .copied(
                         Leaderboards.NAMES,

@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.archive.SeasonArchive;
 import io.windlass.features.leaderboard.archive.SpreadLog;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Spread;
+import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Score;
@@ -41,6 +42,7 @@ public final class BoardTables {
         all.addAll(Ranges.CHANNELS.all());
         all.addAll(FreedRows.TABLES);
         all.addAll(SeasonArchive.TABLES);
+        all.add(KeyLock.ROWS);
         return all;
     }
 }

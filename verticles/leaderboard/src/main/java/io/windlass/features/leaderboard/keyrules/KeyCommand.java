@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.ScoreEvent;
 import io.windlass.features.leaderboard.keyspace.HashField;
+import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
@@ -36,6 +37,8 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
                 KeyCommand.ReadExpiry,
                 KeyCommand.DeleteKey,
                 KeyCommand.RenameHash,
+                KeyCommand.LockKeys,
+                KeyCommand.UnlockKeys,
                 KeyCommand.PurgeFields {
     Answer OK = Answer.done(out -> out.text(RespCommand.STATUS, "OK"));
 
@@ -82,12 +85,18 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
                 : logged.behind(LeaderboardCommand.deletion(board.get(), state.idOf(board.get())));
     }
 
-    /** The due commands of leaderboards, and those that delete expired keys and free fields. */
+    /** The due commands of leaderboards, and those that end expired keys and locks, and free fields. */
     static List<Command<Leaderboards>> due(Leaderboards state, Deadlines deadlines, int tombstonesKept) {
         List<Command<Leaderboards>> due = new ArrayList<>(state.lifecycle().due(deadlines, tombstonesKept));
         Keyspace committed = state.keys();
         for (KeyRow row : committed.expired(deadlines, DeleteKey.DUE_MAX)) {
             due.add(new DeleteKey(row.tenant(), row.id(), true));
+        }
+        for (int place = 0; place < committed.locks.count(); place++) {
+            KeyLock lock = committed.locks.at(place);
+            if (deadlines.isDue(lock.untilNanos())) {
+                due.add(new UnlockKeys(lock.tenant(), lock.token()));
+            }
         }
         int left = PurgeFields.DUE_FIELDS_MAX;
         for (Keyspace.DeletedHash hash : committed.deleted(DeleteKey.DUE_MAX)) {
@@ -186,6 +195,34 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             return fields.stream().anyMatch(one -> state.keys().field(hash, one).isPresent())
                     ? Outcome.logged(new KeyEvent.FieldsPurged(this))
+                    : Outcome.answered(OK);
+        }
+    }
+
+    /** Takes a {@link KeyLock}, and answers its token. Like any write, it waits for an earlier one. */
+    @Message(value = 0x0269, format = LockKeys.FORMAT)
+    record LockKeys(int tenant) implements KeyCommand, FreesSpace {
+        public static final int FORMAT = 5;
+        public static final String TOKEN = "token";
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return Outcome.logged(new KeyEvent.KeysLocked(this));
+        }
+    }
+
+    /** Ends a {@link KeyLock}. Sent by its transaction, or by the node when it has expired. */
+    @Message(value = 0x026A, format = LockKeys.FORMAT)
+    record UnlockKeys(int tenant, long token) implements KeyCommand, FreesSpace {
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return state.keys().isLockedBy(tenant, token)
+                    ? Outcome.logged(new KeyEvent.KeysUnlocked(this))
                     : Outcome.answered(OK);
         }
     }

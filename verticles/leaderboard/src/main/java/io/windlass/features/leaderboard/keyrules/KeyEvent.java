@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardEvent;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.features.leaderboard.revocation.ScoresRevoked;
@@ -88,6 +89,31 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.keys().purge(cause.hash(), cause.fields());
+        }
+    }
+
+    /** A transaction between partitions has begun. */
+    @Message(value = 0x02E9, format = KeyCommand.LockKeys.FORMAT)
+    record KeysLocked(KeyCommand.LockKeys cause) implements KeyEvent {
+        private static final long LEASE_NANOS = 10_000_000_000L;
+
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.keys().locks.put(new KeyLock(cause.tenant(), moment.sequence(), moment.timeNanos() + LEASE_NANOS));
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return Answer.done(out -> out.number(KeyCommand.LockKeys.TOKEN, moment.sequence()));
+        }
+    }
+
+    /** A transaction between partitions has ended. */
+    @Message(value = 0x02EA, format = KeyCommand.LockKeys.FORMAT)
+    record KeysUnlocked(KeyCommand.UnlockKeys cause) implements KeyEvent {
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            state.keys().locks.remove(cause.tenant());
         }
     }
 }

@@ -28,6 +28,8 @@ import java.util.function.Predicate;
 public final class Keyspace {
     private static final long MILLI = 1_000_000;
 
+    public final Records<Integer, KeyLock> locks;
+
     private final Records<Id128, KeyRow> keys;
     private final Records<HashField.Id, HashField> fields;
     private final Records<Long, DeletedHash> deleted;
@@ -56,6 +58,7 @@ public final class Keyspace {
     /** Creates the state over the tables of {@code source}; a draft needs the {@code committed} one. */
     public Keyspace(TableSource source, Optional<Keyspace> committed) {
         this.committed = committed;
+        locks = KeyLock.ROWS.in(source);
         keys = KeyRow.ROWS.in(source);
         fields = HashField.ROWS.in(source);
         deleted = DeletedHash.ROWS.in(source);
@@ -74,6 +77,10 @@ public final class Keyspace {
 
     private static <K, R> RowOrder<R> order(GroupIndex<R> index, Records<K, R> rows, TableSource source) {
         return source instanceof Rehearsal tables ? new RehearsedIndex<>(index, rows, tables)::between : index::between;
+    }
+
+    public boolean isLockedBy(int tenant, long token) {
+        return locks.find(tenant).filter(lock -> lock.token() == token).isPresent();
     }
 
     public boolean isEmpty() {

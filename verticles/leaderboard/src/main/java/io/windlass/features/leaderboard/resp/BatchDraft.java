@@ -39,6 +39,7 @@ final class BatchDraft {
     /** A line that fails leaves the others alone, as in Redis, unless it lacks a right or is half done. */
     Outcome<Leaderboards> decide() {
         if (batch.watches().stream()
+                .filter(one -> !one.version().equals(RunBatch.LOCK))
                 .anyMatch(one -> new ReadVersion(batch.tenant(), one.key()).hasChanged(one, draft, first))) {
             return Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
         }

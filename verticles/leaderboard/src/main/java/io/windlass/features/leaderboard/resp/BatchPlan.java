@@ -2,7 +2,12 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyrules.KeyCommand.LockKeys;
+import io.windlass.features.leaderboard.keyrules.KeyCommand.UnlockKeys;
+import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.AnswerNumbers;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -20,25 +25,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Sends each partition its lines of a batch as one {@link RunBatch}. A line with keys in several partitions runs after
  * all lines before it, and before all later ones; {@link KeyRule#SPREAD} refuses it.
  *
- * @param crossing the refusal of keys that must share a partition and do not
+ * <p>Keys that a release has spread are locked while a write depends on a read of another partition. A crash leaves the
+ * steps before it, and a source is deleted only after its copy, so no write is lost.
+ *
+ * @param tokens those of the locks that the plan holds, by partition
  */
 record BatchPlan(
         RespBatch batch,
         boolean isTransaction,
-
         KeyRule rule,
-        Answer crossing,
+        boolean mayLock,
+        Map<Integer, Long> tokens,
         int partitions,
         Map<Integer, Served> served) {
     static final Answer TOO_LONG = RedisArguments.refusal("an argument is too long");
-    static final Answer TAGS_IGNORED = RedisArguments.refusal(
-            "CROSSSLOT Keys in request don't hash to the same slot: braces have no effect here, since a version"
-                    + " before 0.4.0 has stored such keys. Give them the same text before the first colon");
 
     private static final int SEVERAL = -1;
 
@@ -71,11 +78,56 @@ record BatchPlan(
                 open.clear();
             }
         }
-        boolean isOneStep = !watched.isEmpty() || (isTransaction && rule == KeyRule.SPREAD);
-        if (isOneStep && shares.size() > 1 && !batch.lines().isEmpty()) {
-            return Plan.refuse(crossing);
+        if (!isTransaction || shares.size() < 2 || batch.lines().isEmpty()) {
+            return serve(shares);
         }
-        return CommandParts.inTurn(shares.iterator(), this::serve);
+        if (rule == KeyRule.SPREAD || (!watched.isEmpty() && !mayLock)) {
+            return Plan.refuse(KeyRejection.CROSS_SLOT);
+        }
+        if (watched.isEmpty() && shares.stream().noneMatch(share -> share.partition == SEVERAL)) {
+            return serve(shares);
+        }
+        List<Share> checks = watched.stream()
+                .map(share -> new Share(share.partition, List.of()))
+                .distinct()
+                .toList();
+        return locked(
+                batch,
+                () -> serve(checks)
+                        .then(() -> inner(List.of(), batch.lines(), served).serve(shares)));
+    }
+
+    private BatchPlan inner(List<WatchedKey> watches, List<Line> lines, Map<Integer, Served> results) {
+        return new BatchPlan(batch.with(watches, lines), true, rule, mayLock, tokens, partitions, results);
+    }
+
+    /** Locks the partitions of a part in their order, so that no two plans wait for each other. */
+    private Step<Leaderboards, Answer> locked(RespBatch part, Supplier<Step<Leaderboards, Answer>> steps) {
+        if (!mayLock || !tokens.isEmpty() || part.lines().stream().allMatch(CommandParts::isRead)) {
+            return steps.get();
+        }
+        List<Integer> homes = CommandParts.keys(part)
+                .map(key -> partition(List.of(key)))
+                .distinct()
+                .sorted()
+                .toList();
+        return Plan.each(homes, this::lock)
+                .then(steps)
+                .transform(end ->
+                        Plan.each(List.copyOf(tokens.keySet()), this::unlock).map(all -> end));
+    }
+
+    private Step<Leaderboards, Answer> lock(int partition) {
+        return Plan.submit(Route.at(partition), new LockKeys(batch.tenant())).map(answer -> {
+            tokens.put(partition, AnswerNumbers.of(answer, LockKeys.TOKEN));
+            return answer;
+        });
+    }
+
+    /** After a failure the lock expires. */
+    private Step<Leaderboards, Answer> unlock(int partition) {
+        return Plan.submit(Route.at(partition), new UnlockKeys(batch.tenant(), tokens.remove(partition)))
+                .recover(why -> Plan.done(Plan.OK));
     }
 
     private int partition(List<String> keys) {
@@ -84,13 +136,21 @@ record BatchPlan(
                 : rule.route(batch.tenant(), keys).partition(partitions).orElse(SEVERAL);
     }
 
+    private Step<Leaderboards, Answer> serve(List<Share> shares) {
+        return CommandParts.inTurn(shares.iterator(), this::serve);
+    }
+
     private Step<Leaderboards, Answer> serve(Share share) {
         if (share.partition == SEVERAL) {
             return across(share.lines.get(0));
         }
+        Stream<WatchedKey> lock =
+                Stream.ofNullable(tokens.get(share.partition)).map(token -> new WatchedKey("", token, RunBatch.LOCK));
         RunBatch command = new RunBatch(batch.with(
-                batch.watches().stream()
-                        .filter(one -> partition(List.of(one.key())) == share.partition)
+                Stream.concat(
+                                lock,
+                                batch.watches().stream()
+                                        .filter(one -> partition(List.of(one.key())) == share.partition))
                         .toList(),
                 share.lines.stream().map(batch.lines()::get).toList()));
         Route route = Route.of(batch.tenant(), Slots.idIn(batch.tenant(), share.partition, partitions));
@@ -121,20 +181,19 @@ record BatchPlan(
         Line line = batch.lines().get(index);
         if (rule == KeyRule.SPREAD
                 && !CommandParts.command(line).keys(line.arguments()).isEmpty()) {
-            return finish(index, Plan.refuse(crossing));
+            return finish(index, Plan.refuse(KeyRejection.CROSS_SLOT));
         }
         List<Line> parts = CommandParts.command(line).parts(line.arguments()).stream()
                 .map(part -> new Line(line.name(), part))
                 .toList();
-        return parts.size() == 1 ? stepwise(index) : finish(index, nested(index, List.of(), parts));
+        return finish(index, parts.size() == 1 ? stepwise(index, line) : nested(index, List.of(), parts));
     }
 
     /** Runs the plan of a line here, between partitions. */
-    private Step<Leaderboards, Answer> stepwise(int index) {
-        return finish(
-                index,
-                withRights(
-                        index, CommandParts.steps(batch.tenant(), batch.lines().get(index), partitions)));
+    private Step<Leaderboards, Answer> stepwise(int index, Line line) {
+        return locked(
+                batch.with(List.of(), List.of(line)),
+                () -> withRights(index, CommandParts.steps(batch.tenant(), line, partitions)));
     }
 
     /** Gives the batches that a plan submits the rights of the client. */
@@ -151,25 +210,29 @@ record BatchPlan(
     }
 
     private Step<Leaderboards, Answer> nested(int index, List<WatchedKey> watches, List<Line> lines) {
+        if (!mayLock && RunBatch.MOVING.contains(batch.lines().get(index).name())) {
+            return Plan.refuse(KeyRejection.CROSS_SLOT);
+        }
         Map<Integer, Served> parts = new TreeMap<>();
-        return new BatchPlan(batch.with(watches, lines), true, rule, crossing, partitions, parts)
-                .begin()
-                .transform(end -> {
-                    parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));
-                    return Plan.done(
-                            end instanceof Answer.Accepted
-                                    ? CommandParts.join(parts.values().stream()
-                                            .map(Served::answer)
-                                            .toList())
-                                    : end);
-                });
+        return inner(watches, lines, parts).begin().transform(end -> {
+            parts.values().stream().filter(Served::isAudited).forEach(one -> served.put(index, one));
+            return Plan.done(
+                    end instanceof Answer.Accepted
+                            ? CommandParts.join(
+                                    parts.values().stream().map(Served::answer).toList())
+                            : end);
+        });
     }
 
     /** The line has an entry already if one of its parts was audited. */
     private Step<Leaderboards, Answer> finish(int index, Step<Leaderboards, Answer> steps) {
         return steps.transform(answer -> {
-            served.put(index, new Served(KeyRoutes.isCrossing(answer) ? crossing : answer, served.containsKey(index)));
-            return Plan.done(Plan.OK);
+            served.put(index, new Served(answer, served.containsKey(index)));
+            // A later line may delete the sources of a copy that has failed.
+            boolean goesOn = !isTransaction
+                    || answer instanceof Rejected
+                    || CommandParts.isRead(batch.lines().get(index));
+            return Plan.done(goesOn ? Plan.OK : answer);
         });
     }
 }

@@ -4,16 +4,19 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.NumberWriter;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Splits commands with many arguments, so that the event of each part fits into a frame. */
 final class CommandParts {
@@ -29,6 +32,17 @@ final class CommandParts {
 
     static RespCommand<Leaderboards> command(Line line) {
         return SortedSetCommands.BY_NAME.get(line.name());
+    }
+
+    static boolean isRead(Line line) {
+        return command(line).access() == Endpoint.Scope.READ;
+    }
+
+    /** The keys that a batch watches or names. */
+    static Stream<String> keys(RespBatch batch) {
+        return Stream.concat(
+                batch.watches().stream().map(RespBatch.WatchedKey::key),
+                batch.lines().stream().flatMap(line -> command(line).keys(line.arguments()).stream()));
     }
 
     /** The steps of all parts of a line. If one part is invalid, none runs. */

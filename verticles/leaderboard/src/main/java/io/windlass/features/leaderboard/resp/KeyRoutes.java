@@ -2,14 +2,9 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.keyspace.KeyRejection;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /** Commands are read without the {@link KeyRule} of their group. {@link RedisPort} applies it to all their routes. */
 final class KeyRoutes {
@@ -56,17 +51,5 @@ final class KeyRoutes {
 
     private static Route under(KeyRule rule, int tenant, Route route) {
         return route.target() == Route.Target.IDS || rule == KeyRule.TOGETHER ? rule.route(tenant, route.ids()) : route;
-    }
-
-    static boolean isCrossing(Answer answer) {
-        return answer instanceof Rejected no && no.rejection() == KeyRejection.CROSS_SLOT;
-    }
-
-    /** Whether tags part keys with the same text before the first colon, which a program may expect in one step. */
-    static boolean partsFamily(KeyRule rule, int tenant, List<String> keys, int partitions) {
-        return rule == KeyRule.TAGS
-                && keys.stream().collect(Collectors.groupingBy(key -> key.split(":", 2)[0])).values().stream()
-                        .anyMatch(family ->
-                                rule.route(tenant, family).partition(partitions).isEmpty());
     }
 }

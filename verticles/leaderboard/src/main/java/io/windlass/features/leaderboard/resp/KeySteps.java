@@ -80,14 +80,19 @@ record KeySteps(int tenant, String key) {
         return Plan.read(KeyRoutes.of(tenant, key), new ReadVersion(tenant, key));
     }
 
-    /** Makes the key a sorted set of {@code members} without an expiry, and runs {@code more} in the same step. */
-    Step<Leaderboards, Answer> replace(List<ReplaceMembers.Member> members, List<WatchedKey> watches, List<Line> more) {
+    /** Deletes the key, and writes its new contents in the same step. */
+    Step<Leaderboards, Answer> replace(List<Line> contents, List<WatchedKey> watches) {
         List<Line> lines = new ArrayList<>(List.of(line("DEL", Stream.of())));
-        if (!members.isEmpty()) {
-            lines.add(line("ZADD", members.stream().flatMap(one -> Stream.of(Long.toString(one.score()), one.name()))));
-        }
-        lines.addAll(more);
+        lines.addAll(contents);
         return submit(new RunBatch(new RespBatch(tenant, List.of(), watches, lines)));
+    }
+
+    /** The lines that add members to this key. */
+    List<Line> adding(List<ReplaceMembers.Member> members) {
+        return members.isEmpty()
+                ? List.of()
+                : List.of(line(
+                        "ZADD", members.stream().flatMap(one -> Stream.of(Long.toString(one.score()), one.name()))));
     }
 
     /** A command on this key. */

@@ -5,9 +5,6 @@ import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
-import io.windlass.features.leaderboard.keyspace.KeyRejection;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -23,11 +20,11 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The part of the leaderboards' feature that serves the Redis port. */
-public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<Leaderboards> {
+public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<Leaderboards>, KeyWaits {
     @Override
     default Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards decided, Moment moment) {
         return KeyCommand.decide(command, decided, moment);
@@ -82,26 +79,17 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
     @Override
     default Plan<Leaderboards> serve(
             SharedTable.Source edge, RespBatch batch, boolean isTransaction, Map<Integer, Served> served) {
-        List<String> keys = Stream.concat(
-                        batch.watches().stream().map(WatchedKey::key),
-                        batch.lines().stream()
-                                .flatMap(line -> CommandParts.command(line).keys(line.arguments()).stream()))
-                .toList();
-        String tagged = keys.stream()
+        String tagged = CommandParts.keys(batch)
                 .filter(key -> BoardKeys.tag(key).isPresent())
                 .findFirst()
                 .orElse("");
         KeyHomes homes = new KeyHomes(edge);
-        boolean isRead = batch.lines().stream()
-                .allMatch(line -> CommandParts.command(line).access() == Endpoint.Scope.READ);
+        boolean isRead = batch.lines().stream().allMatch(CommandParts::isRead);
         return partitions -> (isRead ? homes.read(tagged) : homes.fix(tagged, partitions)).then(rule -> {
-            Answer crossing = rule == KeyRule.COLONS && !tagged.isEmpty()
-                    ? BatchPlan.TAGS_IGNORED
-                    : Answer.rejected(KeyRejection.CROSS_SLOT);
-            BatchPlan plan = new BatchPlan(batch, isTransaction, rule, crossing, rule.used(partitions), served);
-            return isTransaction && KeyRoutes.partsFamily(rule, batch.tenant(), keys, partitions)
-                    ? Plan.refuse(crossing)
-                    : KeyRoutes.under(rule, batch.tenant(), plan.begin());
+            boolean mayLock = rule != KeyRule.SPREAD && edge.writes(KeyCommand.LockKeys.FORMAT);
+            BatchPlan plan =
+                    new BatchPlan(batch, isTransaction, rule, mayLock, new TreeMap<>(), rule.used(partitions), served);
+            return KeyRoutes.under(rule, batch.tenant(), plan.begin());
         });
     }
 }

@@ -4,16 +4,17 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.protocol.RespBatch.Line;
-import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Serves {@code RENAME} and {@code RENAMENX}. A hash changes its name. The rows of members depend
- * on the name, so a sorted set is copied.
+ * Serves {@code RENAME} and {@code RENAMENX}. Within a partition, a hash changes its name. The rows of members depend
+ * on the name, so a sorted set is always copied.
  */
 record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards> {
 
@@ -34,8 +35,9 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         if (from.equals(to)) {
             return done();
         }
-        if (!isLocal) {
-            return Plan.refuse(KeyRejection.CROSS_SLOT);
+        if (source.isHash() && !isLocal) {
+            return CommandParts.steps(from.tenant(), from.line("HGETALL", Stream.of()), 1)
+                    .then(all -> move(source, fields(all)));
         }
         if (source.isHash()) {
             KeyCommand rename = new KeyCommand.RenameHash(to.tenant(), from.key(), to.key(), isNewOnly);
@@ -44,20 +46,38 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
             return target.isHash() ? step : to.delete(target).then(() -> step);
         }
         return KeyState.reserve(source.size(), KeyState.MEMBERS_MAX)
-                .then(from::watch)
-                .then(watched -> from.readToMove().then(all -> move(all, watched)));
+                .then(from::readToMove)
+                .then(all -> move(all, to.adding(all.members())));
     }
 
-    private Step<Leaderboards, Answer> move(KeyState source, WatchedKey watched) {
-        if (source.members().isEmpty()) {
+    /** The lines that write a reply of {@code HGETALL} to the target. */
+    private List<Line> fields(Answer all) {
+        List<String> words = new ArrayList<>(to.line("HSET", Stream.of()).arguments());
+        ((Answer.Accepted) all).document().write(new PartialWriter() {
+            @Override
+            public void list(String name, List<? extends Document> values) {
+                values.forEach(value -> value.write(this));
+            }
+
+            @Override
+            public void text(String name, String value) {
+                words.add(value);
+            }
+        });
+        return words.size() == 1 ? List.of() : List.of(new Line("HSET", words));
+    }
+
+    private Step<Leaderboards, Answer> move(KeyState source, List<Line> contents) {
+        if (contents.isEmpty()) {
             return Plan.refuse(KeyRejection.NO_SUCH_KEY);
         }
-        List<Line> more = new ArrayList<>();
+        List<Line> lines = new ArrayList<>(contents);
         if (source.expires()) {
-            more.add(to.line("PEXPIREAT", Stream.of(Long.toString(source.expiresAtMillis()))));
+            lines.add(to.line("PEXPIREAT", Stream.of(Long.toString(source.expiresAtMillis()))));
         }
-        more.add(from.line("DEL", Stream.of()));
-        return to.replace(source.members(), List.of(watched), more).then(this::done);
+        return to.replace(lines, List.of())
+                .then(() -> from.replace(List.of(), List.of()))
+                .then(this::done);
     }
 
     private Step<Leaderboards, Answer> done() {

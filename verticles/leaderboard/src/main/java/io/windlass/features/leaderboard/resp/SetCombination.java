@@ -164,6 +164,8 @@ final class SetCombination implements Plan<Leaderboards> {
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
-        return destination.replace(members, watches, List.of()).map(success -> KeyCommand.number(members.size()));
+        return destination
+                .replace(destination.adding(members), watches)
+                .map(success -> KeyCommand.number(members.size()));
     }
 }

@@ -25,6 +25,7 @@ import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.feature.contract.NoTables;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespBatch;
@@ -32,6 +33,7 @@ import io.windlass.kernel.protocol.RespBatch.Line;
 import io.windlass.kernel.protocol.RespBatch.Served;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,9 +142,9 @@ class KeyRuleTest {
         assertEquals(2, report("game:{u2}:x"));
         assertEquals(Slots.of(0, "game"), slotOfHandle("game:{u2}:x"));
         String far = Slots.idIn(0, (home("game") + 1) % PARTITIONS, PARTITIONS) + ":{u2}";
-        assertEquals(JsonText.of(BatchPlan.TAGS_IGNORED), exec("RENAME game:{u2}:x " + far));
+        assertEquals("1", exec("RENAMENX game:{u2}:x " + far));
         watch(List.of("game:{u2}:x"));
-        assertEquals(JsonText.of(BatchPlan.TAGS_IGNORED), exec("ZADD " + far + " 1 a"));
+        assertEquals("3", exec("ZINCRBY " + far + " 1 a"));
     }
 
     @Test
@@ -185,10 +187,47 @@ class KeyRuleTest {
     }
 
     @Test
-    void aTransactionThatTheOldRuleKeptTogetherIsNotSplit() {
-        assertEquals("cross-slot {}", exec("ZADD game:{u1} 1 a", "ZADD game:all 1 a"));
-        assertEquals("0", send("DBSIZE"));
-        assertEquals("1 1", exec("ZADD a:{u1} 1 a", "ZADD game:all 1 a"));
+    void aTransactionThatBracesPartIsServed() {
+        assertEquals("1 1", exec("ZADD game:{u1} 1 a", "ZADD game:all 1 a"));
+    }
+
+    @Test
+    void aHashIsRenamedIntoAnotherPartitionWithItsExpiry() {
+        exec("HSET game é ÿ b 2", "EXPIRE game 900", "ZADD u1 1 a");
+        String fields = send("HGETALL game");
+
+        exec("RENAME game u1");
+
+        assertEquals(fields, send("HGETALL u1"));
+        assertEquals("0 1", exec("EXISTS game", "PERSIST u1"));
+    }
+
+    @Test
+    void aChangedWatchStopsTheLinesOfAllPartitions() {
+        watch(List.of("game", "u1"));
+        send("ZADD u1 1 a");
+
+        assertEquals("scores-changed-meanwhile {}", exec("ZADD game 1 a", "DEL u1"));
+        watch(List.of("game", "u1"));
+        assertEquals("1 1 1", exec("ZADD game 1 a", "ZUNIONSTORE u1 2 u1 game", "DEL game"));
+    }
+
+    @Test
+    void aRenameThatOutlastsItsLocksDeletesNothing() {
+        send("ZADD game 1 a");
+        RespBatch batch = new RespBatch(0, List.of(""), List.of(), List.of(line("RENAME game u1")));
+        var step = feature.serve(edge, batch, true, new TreeMap<>()).begin(PARTITIONS);
+        while (holders("u1").isEmpty()) {
+            step = Plans.next(step, group);
+        }
+        for (var partition : group.partitions()) {
+            feature.due(feature.state(partition.tables().committed()), Deadlines.at(Long.MAX_VALUE))
+                    .forEach(partition::submit);
+        }
+        send("ZINCRBY game 1 a");
+
+        assertInstanceOf(Malformed.class, Plans.run(step, group, group::submit));
+        assertEquals("2", send("ZSCORE game a"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.windlass.features.leaderboard.core.OpenLeaderboard;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
@@ -55,6 +56,7 @@ class RunBatchTest {
     private final List<WatchedKey> watches = new ArrayList<>();
     private final Map<Integer, Served> served = new TreeMap<>();
     private List<String> operated = List.of();
+    private SharedTable.Source edge = new NoTables();
     private Function<Verb.Intent<Leaderboards>, Answer> leader = group::submit;
 
     @Seeds(20)
@@ -162,7 +164,18 @@ class RunBatchTest {
     }
 
     @Test
-    void betweenPartitionsNothingIsLostOrTheRequestIsRefused() {
+    void betweenPartitionsOfFormat4NothingIsLostOrTheRequestIsRefused() {
+        edge = new SharedTable.Source() {
+            @Override
+            public <T extends SharedTable> T shared(Class<T> type) {
+                return null;
+            }
+
+            @Override
+            public boolean writes(int format) {
+                return format <= 4;
+            }
+        };
         assertEquals("1 1 2", exec("ZADD @k 1 a", "ZADD ~k 2 a", "EXISTS @k ~k"));
         assertEquals("cross-slot {}", exec("RENAME @k ~l"));
         watches.addAll(watch("k"));
@@ -174,7 +187,8 @@ class RunBatchTest {
             leader = group::submit;
             return group.submit(intent);
         };
-        assertEquals(JsonText.of(RangeRemoval.CONTENDED) + " 13", exec("ZUNIONSTORE @k 2 @k ~k", "ZSCORE @k a"));
+        assertEquals(JsonText.of(RangeRemoval.CONTENDED), exec("ZUNIONSTORE @k 2 @k ~k", "DEL ~k"));
+        assertEquals("13 2", exec("ZSCORE @k a", "ZSCORE ~k a"));
     }
 
     @Test
@@ -274,8 +288,8 @@ class RunBatchTest {
                 Stream.of(lines).map(RunBatchTest::line).toList());
         watches.clear();
         served.clear();
-        Answer end = Plans.run(
-                feature.serve(new NoTables(), batch, true, served).begin(2), group, intent -> leader.apply(intent));
+        Answer end =
+                Plans.run(feature.serve(edge, batch, true, served).begin(2), group, intent -> leader.apply(intent));
         return served.isEmpty() ? JsonText.of(end) : texts(List.copyOf(served.values()));
     }
 
