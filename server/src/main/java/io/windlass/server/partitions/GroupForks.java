@@ -109,7 +109,7 @@ final class GroupForks {
         return steps.isPending(group) ? group.in(group.generation() - 1) : group;
     }
 
-    /** This node serves the partitions of a group. */
+    /** This node serves the partitions of a group. Any thread. */
     void served(PartitionGroup group, PartitionVerticle lowest) {
         if (group.equals(maker.config().groups().of(group.kind()))) {
             steps.finished(group.name());

@@ -49,9 +49,10 @@ final class OpenGroups {
             maker.service()
                     .host(
                             group.name(),
-                            own.stream().map(NodePartition::verticle).toList());
+                            own.stream().map(NodePartition::verticle).toList())
+                    .onSuccess(hosted ->
+                            partitions.forks().served(group, own.get(0).verticle()));
             maker.align(group);
-            partitions.forks().served(group, own.get(0).verticle());
         }));
     }
 

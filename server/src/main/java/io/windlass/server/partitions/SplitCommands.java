@@ -38,13 +38,18 @@ record SplitCommands(SplitNode node) {
         List<Future<Reply>> replies = group.numbers().stream()
                 .map(number -> accepted(number, new InspectSplit()))
                 .toList();
-        Report drained = new Report(attempt, Stage.PAUSED, true);
         return Future.all(replies).compose(all -> {
             if (end.isComplete()) {
                 return Future.failedFuture(new TimeoutException());
             }
-            if (!replies.stream()
-                    .allMatch(reply -> Report.of(reply.result().answer()).equals(drained))) {
+            List<Report> reports = replies.stream()
+                    .map(reply -> Report.of(reply.result().answer()))
+                    .toList();
+            boolean isWhole = reports.get(0).isByWholeIds();
+            if (reports.stream().anyMatch(report -> report.isByWholeIds() != isWhole)) {
+                return Future.failedFuture("the partitions differ in their format: send POST /v1/cluster/format again");
+            }
+            if (!reports.stream().allMatch(new Report(attempt, Stage.PAUSED, true, isWhole)::equals)) {
                 return node.timer(LOOK_MILLIS).compose(due -> drain(group, attempt, List.of(), end));
             }
             List<Position> now = replies.stream()

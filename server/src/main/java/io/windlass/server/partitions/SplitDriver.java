@@ -29,9 +29,6 @@ public final class SplitDriver {
     private static final long RETRY_MILLIS = 2_000;
     private static final int ATTEMPTS_MAX = 5;
 
-    /** No attempt has this number, so the command only reads the stage. */
-    public static final MarkSplit READ_STAGE = new MarkSplit(0, Stage.OPEN, 0);
-
     private final SplitNode node;
     private final SplitCommands commands;
     private final Set<PartitionGroup> driven = new HashSet<>();
@@ -56,7 +53,7 @@ public final class SplitDriver {
 
     private void drive(PartitionGroup group) {
         if (driven.add(group)) {
-            commands.submit(group.first(), READ_STAGE)
+            commands.submit(group.first(), SplitState.READ_STAGE)
                     .compose(now -> advance(group, now))
                     .onFailure(why -> LOG.info("the split of {} waits: {}", group.name(), why.getMessage()))
                     .onComplete(any -> driven.remove(group));

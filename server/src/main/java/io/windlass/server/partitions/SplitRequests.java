@@ -11,6 +11,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.RaiseFormat;
+import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.format.SplitState.ChildRows;
 import io.windlass.kernel.format.SplitState.InspectSplit;
 import io.windlass.kernel.format.SplitState.MarkSplit;
@@ -74,7 +75,7 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         }
         return partitions.forks().isForking(group)
                 ? begun(group)
-                : submit(group.first(), SplitDriver.READ_STAGE, answer -> {
+                : submit(group.first(), SplitState.READ_STAGE, answer -> {
                     Report now = Report.of(answer);
                     return now.stage() == Stage.OPEN
                             ? check(group, () -> isDryRun ? price(group) : request(group, now))

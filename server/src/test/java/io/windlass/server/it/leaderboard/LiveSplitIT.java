@@ -112,17 +112,17 @@ class LiveSplitIT {
             Client node = server.client();
             for (int i = 0; i < USERS; i++) {
                 node.put(
-                                "/v1/businesses/b" + i,
+                                "/v1/businesses/osm:" + i,
                                 "{\"name\":\"B\",\"categories\":[\"bar\",\"cafe\"],\"latitude\":48.%d,\"longitude\":16}"
                                         .formatted(100 + i))
                         .expect(201);
-                node.put("/v1/users/u" + i, "{\"name\":\"U\"}");
-                node.put("/v1/users/u" + i + "/friends/me", "{}").expect(201);
+                node.put("/v1/users/app:" + i, "{\"name\":\"U\"}");
+                node.put("/v1/users/app:" + i + "/friends/me", "{}").expect(201);
                 node.put(
-                                "/v1/users/u" + i + "/friends/u" + (i + 1) % USERS,
+                                "/v1/users/app:" + i + "/friends/app:" + (i + 1) % USERS,
                                 "{\"expires_at\":\"2100-01-01T00:00:00Z\"}")
                         .expect(201);
-                node.post("/v1/users/u" + i + "/friends/zoe/invite", "{}");
+                node.post("/v1/users/app:" + i + "/friends/zoe/invite", "{}");
                 locate(node, i, 0);
             }
             LivePhone me = LivePhone.of(node, "me");
@@ -134,11 +134,11 @@ class LiveSplitIT {
                 assertEquals(before, readTown(node));
                 for (int i = 0; i < USERS; i++) {
                     locate(node, i, round);
-                    me.await("moved", "u" + i);
+                    me.await("moved", "app:" + i);
                 }
             }
             for (int i = 0; i < USERS; i++) {
-                String user = "/v1/users/u" + i;
+                String user = "/v1/users/app:" + i;
                 node.delete(user + (i % 2 == 0 ? "" : "/locations")).expect(200);
                 assertEquals(
                         0,
@@ -151,7 +151,7 @@ class LiveSplitIT {
             Await.until(() ->
                     node.get("/v1/users/me/friends").json().path("friendships").size() == USERS / 2);
             Await.until(() -> IntStream.range(0, USERS)
-                    .allMatch(i -> node.get("/v1/users/u" + i + "/friends/u" + (i + 1) % USERS)
+                    .allMatch(i -> node.get("/v1/users/app:" + i + "/friends/app:" + (i + 1) % USERS)
                                     .status()
                             == 404));
         }
@@ -160,7 +160,7 @@ class LiveSplitIT {
     private static void locate(Client node, int user, int step) {
         node.post(
                         "/v1/locations",
-                        "{\"locations\":[{\"user\":\"u%d\",\"latitude\":37.50%d,\"longitude\":127}]}"
+                        "{\"locations\":[{\"user\":\"app:%d\",\"latitude\":37.50%d,\"longitude\":127}]}"
                                 .formatted(user, step))
                 .has("/accepted", "1");
     }
@@ -175,9 +175,9 @@ class LiveSplitIT {
                 "/v1/search/nearest?latitude=48&longitude=16&k=20&category=cafe"));
         for (int i = 0; i < USERS; i++) {
             paths.addAll(List.of(
-                    "/v1/businesses/b" + i,
-                    "/v1/users/u" + i + "/friends",
-                    "/v1/users/u" + i + "/locations?from=2026-01-01T00:00:00Z"));
+                    "/v1/businesses/osm:" + i,
+                    "/v1/users/app:" + i + "/friends",
+                    "/v1/users/app:" + i + "/locations?from=2026-01-01T00:00:00Z"));
         }
         return paths.stream().map(path -> node.get(path).expect(200).body()).toList();
     }

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.format.RaiseFormat;
+import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.format.SplitState.MarkSplit;
 import io.windlass.kernel.format.SplitState.Report;
 import io.windlass.kernel.format.SplitState.Stage;
@@ -123,7 +124,7 @@ final class Splitter {
                         .map(one -> submit(one, new RaiseFormat(FormatFeature.NEWEST)))
                         .toList())
                 .compose(all -> all.<Reply>list().stream().allMatch(Reply::isAccepted)
-                        ? submit(group.get(0), SplitDriver.READ_STAGE)
+                        ? submit(group.get(0), SplitState.READ_STAGE)
                         : Future.failedFuture("not raised"))
                 .compose(reply -> reply.isAccepted()
                                 && Report.of(reply.answer()).stage() == Stage.OPEN

@@ -24,19 +24,19 @@ record EraseLocations(UserId id) implements FriendsCommand, FreesSpace {
 
     /**
      * The partitions that come from one ancestor share their history files, and each erases those of its own nodes. The
-     * user's partition goes last, so that its time is the one that counts.
+     * user's partition erases again at the end, so that its time is the one that counts.
      *
      * @param first the number of the group's lowest partition
      */
     Plan<Friends> inRelatives(int first) {
         int splits = Lineage.generation(first);
         return partitions -> {
-            int home = id.home(partitions);
-            List<Integer> others = IntStream.range(0, partitions)
-                    .filter(index -> index != home && index >> splits == home >> splits)
+            int ancestor = id.home(partitions >> splits, 0);
+            List<Integer> relatives = IntStream.range(0, partitions)
+                    .filter(index -> splits > 0 && index >> splits == ancestor)
                     .boxed()
                     .toList();
-            return Plan.each(others, index -> Plan.<Friends>submit(Route.at(index), this))
+            return Plan.each(relatives, index -> Plan.<Friends>submit(Route.at(index), this))
                     .then(all -> Plan.submit(id.route(), this));
         };
     }

@@ -21,6 +21,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -41,6 +42,7 @@ final class LiveDesk implements SignalDesk {
 
     private List<SentLocations> sent;
     private int partitions;
+    private final IntSupplier wholeFrom;
     private final LiveRules rules;
     private final Outbox<Integer> out;
     private final LiveSessions sessions = new LiveSessions();
@@ -73,7 +75,8 @@ final class LiveDesk implements SignalDesk {
      * @param partitions the number of partitions
      * @param out the outbox for signals, by partition index
      */
-    LiveDesk(int partitions, LiveRules rules, Outbox<Integer> out) {
+    LiveDesk(int partitions, IntSupplier wholeFrom, LiveRules rules, Outbox<Integer> out) {
+        this.wholeFrom = wholeFrom;
         this.partitions = partitions;
         this.rules = rules;
         this.out = out;
@@ -127,7 +130,7 @@ final class LiveDesk implements SignalDesk {
     private void publish(int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
         Runnable send = () -> tell(Signal.SEEN, client, user, sighting, accuracyMetres);
         send.run();
-        sent.get(user.home(partitions)).add(user.slot(), send);
+        sent.get(user.home(partitions)).add(user.homes(), send);
     }
 
     /** Changes the radius of a session. */
@@ -246,7 +249,7 @@ final class LiveDesk implements SignalDesk {
         for (int i = 0; i < parents.size(); i++) {
             parents.get(i).handOver(sent, i * count / parents.size(), count / parents.size());
         }
-        sessions.forEach(session -> session.split(count));
+        sessions.forEach(session -> session.split(count, wholeFrom.getAsInt()));
     }
 
     private List<SentLocations> nothingSent() {
@@ -335,7 +338,7 @@ final class LiveDesk implements SignalDesk {
 
     private LiveSession.User user(int tenant, String name) {
         UserId id = new UserId(tenant, name);
-        return new LiveSession.User(tenant, name, id.key(), id.slot());
+        return new LiveSession.User(tenant, name, id.key(), count -> id.home(count, wholeFrom.getAsInt()));
     }
 
     private void queue(LiveSession session) {

@@ -5,7 +5,6 @@ import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.friends.state.Sighting;
 import io.windlass.features.friends.state.UserId;
-import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.SharedMessage;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -62,12 +62,12 @@ final class LiveSession {
      * @param tenant the owning tenant
      * @param name the user's id
      * @param key a hash of tenant and id
-     * @param slot decides the partition that the user belongs to
+     * @param homes gives the index of the user's partition for a number of partitions
      */
-    record User(int tenant, String name, Id128 key, int slot) {
+    record User(int tenant, String name, Id128 key, IntUnaryOperator homes) {
         /** The index of the user's partition. */
         int home(int partitions) {
-            return Slots.partitionIndex(slot, partitions);
+            return homes.applyAsInt(partitions);
         }
     }
 
@@ -107,9 +107,11 @@ final class LiveSession {
     }
 
     /** The group has so many partitions now, and each of them is joined anew. */
-    void split(int partitions) {
+    void split(int partitions, int wholeFrom) {
         awaited.clear();
-        friends.values().forEach(friend -> friend.partition(new UserId(user.tenant(), friend.name()).home(partitions)));
+        friends.values()
+                .forEach(friend ->
+                        friend.partition(new UserId(user.tenant(), friend.name()).home(partitions, wholeFrom)));
     }
 
     /** Whether {@code sighting} is at least as recent as the user's last one. */

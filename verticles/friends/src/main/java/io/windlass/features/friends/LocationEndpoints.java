@@ -5,7 +5,6 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
@@ -120,7 +119,7 @@ final class LocationEndpoints {
 
         Verb.Inquiry<Friends> inquiry(Trails trails) {
             return new Verb.Inquiry<>(
-                    Route.of(user.tenant(), user.userId()),
+                    user.route(),
                     new LocationHistory(
                             user, fromNanos.orElse(0L), toNanos.orElse(Long.MAX_VALUE), POINTS_MAX, trails));
         }

@@ -3,11 +3,11 @@ package io.windlass.features.friends;
 import io.windlass.base.geo.Coordinates;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
-import io.windlass.kernel.endpoint.Slots;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -37,7 +37,7 @@ final class SentLocations {
     private long nowNanos;
 
     /** The receipt of {@code probe} covers the location. */
-    private record Sent(int slot, Runnable resend, int probe, long atNanos) {}
+    private record Sent(IntUnaryOperator homes, Runnable resend, int probe, long atNanos) {}
 
     private record Waiter(Consumer<Boolean> onEnd, int probe, long endNanos) {}
 
@@ -47,8 +47,8 @@ final class SentLocations {
     }
 
     /** Keeps a location. Beyond the limit the oldest one goes, and a request that waits for it fails. */
-    void add(int slot, Runnable resend) {
-        sent.add(new Sent(slot, resend, nextProbe, nowNanos));
+    void add(IntUnaryOperator homes, Runnable resend) {
+        sent.add(new Sent(homes, resend, nextProbe, nowNanos));
         if (sent.size() > countMax) {
             int lost = sent.remove().probe;
             end(waiter -> waiter.probe - lost <= 0, false);
@@ -104,7 +104,7 @@ final class SentLocations {
             // No probe yet: it must follow the locations.
             descendants.forEach(one -> one.waiters.add(new Waiter(onEnd, one.nextProbe, waiter.endNanos)));
         }
-        sent.forEach(one -> all.get(Slots.partitionIndex(one.slot, all.size())).add(one.slot, one.resend));
+        sent.forEach(one -> all.get(one.homes.applyAsInt(all.size())).add(one.homes, one.resend));
     }
 
     private void end(Predicate<Waiter> isOver, boolean isReceived) {

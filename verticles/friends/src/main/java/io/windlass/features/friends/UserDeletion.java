@@ -44,7 +44,7 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
         if (tags.isEmpty()) {
             return unfriend(0, partitions);
         }
-        return Plan.read(Route.at(user.home(partitions)), new HasTag(user, tags.get()))
+        return Plan.read(user.route(), new HasTag(user, tags.get()))
                 .then(holds ->
                         holds ? unfriend(0, partitions) : Plan.refuse(Preconditions.Refusal.PRECONDITION_FAILED));
     }
@@ -58,8 +58,7 @@ record UserDeletion(UserId user, Optional<String> tags, Request request) impleme
 
     private Step<Friends, Answer> unfriend(int partition, int partitions) {
         if (partition == partitions) {
-            Supplier<Step<Friends, Answer>> delete =
-                    () -> Plan.submit(Route.at(user.home(partitions)), new DeleteUser(user));
+            Supplier<Step<Friends, Answer>> delete = () -> Plan.submit(user.route(), new DeleteUser(user));
             // A user needs the token to repeat a failed deletion, and the phone reports on until the token ends.
             return delete.get()
                     .then(() -> request.routes()

@@ -199,7 +199,7 @@ class FriendshipModelTest {
                         .contains('"' + friend + '"'));
         UserId id = new UserId(0, user);
         List<Boolean> isShown = new ArrayList<>();
-        group.partitions().get(id.home(3)).ask((Question<Friends>) (rows, moment) -> Lookup.done(
+        group.partitions().get(id.home(3, 0)).ask((Question<Friends>) (rows, moment) -> Lookup.done(
                 isShown::add,
                 rows.graph().find(id.key(), new UserId(0, friend).key()).isPresent()));
         assertEquals(List.of(state.equals("friends")), isShown);

@@ -10,7 +10,7 @@ class LiveSessionsTest {
 
     @Test
     void noClientHasTheNumberOfNobody() {
-        LiveSession.User ann = new LiveSession.User(0, "ann", new Id128(1, 2), 0);
+        LiveSession.User ann = new LiveSession.User(0, "ann", new Id128(1, 2), count -> 0);
         LiveSessions sessions = new LiveSessions();
         for (int i = 0; i <= NUMBERS_OF_A_PLACE; i++) {
             LiveSession session = sessions.add(number -> new LiveSession(number, ann, 1, new Phone()));

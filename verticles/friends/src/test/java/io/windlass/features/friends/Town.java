@@ -76,7 +76,7 @@ final class Town {
                 1,
                 (partition, batch) -> send(() -> views.get(partition).take(address, batch, nowNanos)),
                 out -> {
-                    LiveDesk desk = new LiveDesk(circles.size(), rules, out);
+                    LiveDesk desk = new LiveDesk(circles.size(), () -> 0, rules, out);
                     desks.add(desk);
                     return desk;
                 }));

@@ -30,7 +30,9 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
         /** Every partition of the group, lowest first: a change of a shared table. */
         SHARED,
         /** The partition whose index is the shift. Only plans use it, and pass admission control by. */
-        INDEX
+        INDEX,
+        /** As {@link #IDS}, but a split in format 5 also parts ids with the same text before a colon. */
+        WHOLE_IDS
     }
 
     /** Routes to the partition at {@code index} of the group. */
@@ -41,6 +43,11 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
     /** Routes to the partition of {@code ids}. */
     public static Route of(int tenant, String... ids) {
         return new Route(Target.IDS, tenant, List.of(ids));
+    }
+
+    /** Routes to the partition of ids whose colons ask for no affinity. */
+    public static Route whole(int tenant, String... ids) {
+        return new Route(Target.WHOLE_IDS, tenant, List.of(ids));
     }
 
     /** Routes to the group's lowest partition. */
@@ -63,12 +70,21 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
      * several.
      */
     public OptionalInt partition(int partitions) {
-        if (partitions == 1 || target != Target.IDS) {
+        return partition(partitions, 0);
+    }
+
+    /**
+     * The same for a route that may have {@link Target#WHOLE_IDS}.
+     *
+     * @param wholeFrom the number of partitions before the group's first split in format 5; 0 without one
+     */
+    public OptionalInt partition(int partitions, int wholeFrom) {
+        if (partitions == 1 || (target != Target.IDS && target != Target.WHOLE_IDS)) {
             return OptionalInt.of(target == Target.INDEX ? shift : 0);
         }
-        int first = index(0, partitions);
+        int first = index(0, partitions, wholeFrom);
         for (int i = 1; i < ids.size(); i++) {
-            if (index(i, partitions) != first) {
+            if (index(i, partitions, wholeFrom) != first) {
                 return OptionalInt.empty();
             }
         }
@@ -85,7 +101,14 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
         return ids.get(ids.size() - 1);
     }
 
-    private int index(int id, int partitions) {
-        return Slots.partitionIndex(Slots.of(tenant, ids.get(id)), partitions);
+    /** The text before the colon chooses the ancestor that has stored the id, and the whole id its descendant. */
+    private int index(int id, int partitions, int wholeFrom) {
+        int byPrefix = Slots.partitionIndex(Slots.of(tenant, ids.get(id)), partitions);
+        if (target == Target.IDS || wholeFrom == 0 || partitions <= wholeFrom) {
+            return byPrefix;
+        }
+        int descendants = partitions / wholeFrom;
+        int byWhole = Slots.partitionIndex(Slots.of(tenant, ids.get(id).replace(':', ';')), partitions);
+        return byPrefix - byPrefix % descendants + byWhole % descendants;
     }
 }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.format;
 
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -25,7 +26,7 @@ public final class Formats {
     Formats(TableSource source) {
         this.rows = source.rows(ROWS);
         this.chain = new StagedChain(source);
-        this.split = new SplitState(source);
+        this.split = new SplitState(source, () -> inUse() >= Fork.WHOLE_FORMAT);
     }
 
     public StagedChain chain() {

@@ -22,6 +22,7 @@ import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +35,13 @@ import java.util.function.Consumer;
  * </pre>
  */
 public final class SplitState {
+    /** No attempt has this number, so the command only reads the stage. */
+    public static final MarkSplit READ_STAGE = new MarkSplit(0, Stage.OPEN, 0);
+
+    /** The member of a report with {@link Forks#wholeFrom}. A node of format 4 omits it. */
+    public static final String WHOLE_FROM = "whole_from";
+
+    private static final String WHOLE = "whole";
     private static final String ATTEMPT = "attempt";
     private static final String STAGE = "stage";
     private static final String DRAINED = "drained";
@@ -44,6 +52,7 @@ public final class SplitState {
 
     private final Records<Integer, Progress> progress;
     private final Forks forks;
+    private final BooleanSupplier isByWholeIds;
     private Optional<Features> features = Optional.empty();
 
     /** The stages of one attempt, in their order. */
@@ -82,13 +91,14 @@ public final class SplitState {
     }
 
     /** The answer of a partition to {@link MarkSplit} and {@link InspectSplit}. */
-    public record Report(long attempt, Stage stage, boolean isDrained) {
+    public record Report(long attempt, Stage stage, boolean isDrained, boolean isByWholeIds) {
         /** Reads an answer that is a success. */
         public static Report of(Answer answer) {
             return new Report(
                     AnswerNumbers.of(answer, ATTEMPT),
                     List.of(Stage.values()).get((int) AnswerNumbers.of(answer, STAGE)),
-                    AnswerNumbers.of(answer, DRAINED) == 1);
+                    AnswerNumbers.of(answer, DRAINED) == 1,
+                    AnswerNumbers.of(answer, WHOLE) == 1);
         }
     }
 
@@ -156,7 +166,8 @@ public final class SplitState {
             return Lookup.done(
                     found,
                     Lineage.descendants(now.partition(), Lineage.generation(now.partition()) + 1)
-                            .mapToObj(child -> all.rowsOf(Fork.of(child, partitions, now.sequence())))
+                            .mapToObj(child -> all.rowsOf(
+                                    Fork.of(child, partitions, now.sequence()).byWholeIds(state.split().forks)))
                             .toList());
         }
     }
@@ -176,13 +187,17 @@ public final class SplitState {
         public void evolve(Formats state, Moment moment) {
             SplitState split = state.split();
             Fork fork = Fork.of(cause.partition, split.now().partitions, moment.sequence() - 1);
+            if (split.isByWholeIds.getAsBoolean()) {
+                fork = fork.byWholeIds(split.forks);
+            }
             split.forks.add(fork);
             split.progress.remove(ONLY);
             split.features.orElseThrow().divide(fork);
         }
     }
 
-    SplitState(TableSource source) {
+    SplitState(TableSource source, BooleanSupplier isByWholeIds) {
+        this.isByWholeIds = isByWholeIds;
         this.progress = ROWS.in(source);
         this.forks = new Forks(source);
     }
@@ -218,10 +233,14 @@ public final class SplitState {
     private Answer answer() {
         Progress now = now();
         boolean isDrained = isPaused() && features.orElseThrow().areDrained();
+        boolean isWhole = isByWholeIds.getAsBoolean();
+        int wholeFrom = forks.wholeFrom();
         return Answer.done(out -> {
             out.number(ATTEMPT, now.attempt);
             out.number(STAGE, List.of(Stage.values()).indexOf(now.stage));
             out.number(DRAINED, isDrained ? 1 : 0);
+            out.number(WHOLE, isWhole ? 1 : 0);
+            out.number(WHOLE_FROM, wholeFrom);
         });
     }
 }

@@ -11,4 +11,9 @@ import java.lang.annotation.Target;
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-public @interface PartitionKey {}
+public @interface PartitionKey {
+    /** Marks a key whose colons ask for no affinity, see {@link io.windlass.kernel.endpoint.Route#whole}. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    @interface Whole {}
+}

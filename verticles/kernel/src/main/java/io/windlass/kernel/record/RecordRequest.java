@@ -82,18 +82,22 @@ public final class RecordRequest<R> {
      */
     public Route route(R record, int tenant) {
         List<String> ids = new ArrayList<>();
-        add(properties.kind(), record, ids);
-        return ids.isEmpty() ? Route.lowest(tenant) : Route.of(tenant, ids.toArray(new String[0]));
+        Route.Target target = add(properties.kind(), record, ids) ? Route.Target.WHOLE_IDS : Route.Target.IDS;
+        return ids.isEmpty() ? Route.lowest(tenant) : new Route(target, tenant, List.copyOf(ids));
     }
 
-    private static void add(RecordKind kind, Object record, List<String> ids) {
+    /** Returns whether the ids are routed whole. */
+    private static boolean add(RecordKind kind, Object record, List<String> ids) {
+        boolean isWhole = false;
         for (Component component : kind.components()) {
             if (component.has(PartitionKey.class)) {
                 Object id = component.of(record);
                 ids.add(id instanceof CommandId command ? command.words() : (String) id);
+                isWhole |= component.has(PartitionKey.Whole.class);
             } else if (component.kind() instanceof RecordKind nested) {
-                add(nested, component.of(record), ids);
+                isWhole |= add(nested, component.of(record), ids);
             }
         }
+        return isWhole;
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.kernel.signal;
 
+import java.util.function.IntSupplier;
+
 /**
  * Creates the views and desks that handle a feature's signals.
  *
@@ -18,7 +20,8 @@ public interface Signals<S> {
      * Creates the desk for the clients of one event loop.
      *
      * @param partitions the number of partitions in the feature's group
+     * @param wholeFrom see {@link io.windlass.kernel.endpoint.Route#partition(int, int)}; a split may set it
      * @param out buffers signals for partitions, by index
      */
-    SignalDesk desk(int partitions, Outbox<Integer> out);
+    SignalDesk desk(int partitions, IntSupplier wholeFrom, Outbox<Integer> out);
 }

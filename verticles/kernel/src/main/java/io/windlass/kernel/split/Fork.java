@@ -4,6 +4,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Since;
 
 /**
  * The beginning of a partition in a split.
@@ -12,12 +13,31 @@ import io.windlass.kernel.record.RecordTable;
  * @param partition the number of the child
  * @param partitions how many the group has from now on
  * @param sequence of the last event of the parent
+ * @param wholeFrom see {@link Route#partition(int, int)}
  */
-public record Fork(int generation, int partition, int partitions, long sequence) {
+public record Fork(
+        int generation,
+        int partition,
+        int partitions,
+        long sequence,
+        @Since(Fork.WHOLE_FORMAT) int wholeFrom) {
+    /** The first format whose splits go by {@linkplain Route#whole whole ids}. */
+    public static final int WHOLE_FORMAT = 5;
+
     static final RecordTable<Integer, Fork> ROWS = RecordTable.of("forks", Integer.class, Fork.class);
 
     public static Fork of(int partition, int partitions, long sequence) {
-        return new Fork(Lineage.generation(partition), partition, partitions, sequence);
+        return new Fork(Lineage.generation(partition), partition, partitions, sequence, 0);
+    }
+
+    /** The same split by whole ids, after those of {@code earlier}. */
+    public Fork byWholeIds(Forks earlier) {
+        return new Fork(
+                generation,
+                partition,
+                partitions,
+                sequence,
+                earlier.wholeFrom() == 0 ? partitions / 2 : earlier.wholeFrom());
     }
 
     /** The place of the child in its group. */
@@ -47,7 +67,7 @@ public record Fork(int generation, int partition, int partitions, long sequence)
 
     /** Whether a route to one partition leads to this child. */
     public boolean owns(Route route) {
-        return route.partition(partitions).orElseThrow() == index();
+        return route.partition(partitions, wholeFrom).orElseThrow() == index();
     }
 
     /**
@@ -55,7 +75,7 @@ public record Fork(int generation, int partition, int partitions, long sequence)
      * to the heir.
      */
     public boolean takes(Route route) {
-        int home = route.partition(partitions).orElseThrow();
+        int home = route.partition(partitions, wholeFrom).orElseThrow();
         return home / 2 == index() / 2 ? home == index() : isHeir();
     }
 }

@@ -31,6 +31,11 @@ public final class Forks {
         return generation() == 0 ? Optional.empty() : Optional.of(fork(generation()));
     }
 
+    /** See {@link Route#partition(int, int)}. */
+    public int wholeFrom() {
+        return newest().map(Fork::wholeFrom).orElse(0);
+    }
+
     /** The ancestry of the partition with this number. */
     public Ancestry ancestry(int partition) {
         return new Ancestry(

@@ -25,7 +25,9 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
     record Id(
             @Tenant int tenant,
 
-            @PartitionKey @Property(value = "The id of the business.", example = "cafe-central", code = "invalid-id")
+            @PartitionKey
+            @PartitionKey.Whole
+            @Property(value = "The id of the business.", example = "cafe-central", code = "invalid-id")
             String businessId) {}
 
     /** The owner's description of the business. */

@@ -33,7 +33,7 @@ record NewBusiness(
                 made.details.latitude(),
                 made.details.longitude(),
                 made.details.address().orElse("")));
-        Route route = Route.of(made.tenant, id);
+        Route route = Route.whole(made.tenant, id);
         return new NamedBusiness(new Business.Id(made.tenant, id), made.details, made.profile, made.derived)
                 .command()
                 .then(command -> Read.good(new Verb.Intent<>(route, command)));

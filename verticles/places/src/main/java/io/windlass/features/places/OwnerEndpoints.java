@@ -113,7 +113,7 @@ final class OwnerEndpoints {
                         : Plan.each(
                                         page.businesses,
                                         id -> Plan.submit(
-                                                Route.of(id.tenant(), id.businessId()),
+                                                Route.whole(id.tenant(), id.businessId()),
                                                 new Ownership.SetOwner(
                                                         new Ownership(id, Optional.empty()),
                                                         Optional.of(user.userId()))))

@@ -116,6 +116,6 @@ public final class PlacesFeature
     }
 
     private static Route home(Business.Id id) {
-        return Route.of(id.tenant(), id.businessId());
+        return Route.whole(id.tenant(), id.businessId());
     }
 }

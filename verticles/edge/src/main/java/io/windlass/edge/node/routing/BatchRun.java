@@ -93,8 +93,8 @@ record BatchRun<S>(Feature<S> feature, HostedGroup group, Forwarding forwarding)
         List<Command<S>> list = new ArrayList<>(share.items().size());
         for (Verb.Intent<S> intent : share.items()) {
             Invariant.hold(
-                    intent.route().target() == Route.Target.IDS
-                            || intent.route().target() == Route.Target.INDEX,
+                    intent.route().target() != Route.Target.LOWEST
+                            && !intent.route().isShared(),
                     "a command of a batch goes where its ids or its index say");
             list.add(intent.command());
         }

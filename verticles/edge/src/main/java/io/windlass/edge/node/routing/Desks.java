@@ -27,7 +27,8 @@ public final class Desks implements DeskFinder {
     /** Starts routing signals; call before the node opens. */
     public void join(SignalRoutes.Network network, List<Feature<?>> features) {
 
-        routes = Optional.of(new SignalRoutes(network, features, groups::of));
+        routes = Optional.of(new SignalRoutes(
+                network, features, groups::of, feature -> groups.home(feature).wholeFrom()));
     }
 
     @Override

@@ -13,12 +13,14 @@ import java.util.OptionalInt;
  *
  * @param partitions in order of number
  * @param founded how many of them have slots; the others were added, and are found by their index alone
+ * @param wholeFrom see {@link Route#partition(int, int)}
  * @param admission limits its commands in flight
  * @param batches the batches waiting for admission
  */
-record HostedGroup(List<PartitionVerticle> partitions, int founded, Admission admission, WaitingBatches batches) {
+record HostedGroup(
+        List<PartitionVerticle> partitions, int founded, int wholeFrom, Admission admission, WaitingBatches batches) {
     /** Represents a missing group; admits nothing. */
-    static final HostedGroup NONE = of(List.of(), 0);
+    static final HostedGroup NONE = of(List.of(), 0, 0);
 
     /** Whether it has partitions. */
     boolean isThere() {
@@ -28,7 +30,7 @@ record HostedGroup(List<PartitionVerticle> partitions, int founded, Admission ad
     /** The index of a route's partition; empty if its ids live in several, or this node has yet to add it. */
     OptionalInt index(Route route) {
         boolean isAhead = route.target() == Route.Target.INDEX && route.shift() >= partitions.size();
-        return isAhead ? OptionalInt.empty() : route.partition(founded);
+        return isAhead ? OptionalInt.empty() : route.partition(founded, wholeFrom);
     }
 
     /** The refusal of a route without an {@link #index}. */
@@ -37,7 +39,7 @@ record HostedGroup(List<PartitionVerticle> partitions, int founded, Admission ad
     }
 
     /** Creates a group whose capacity is the sum of its partitions' inbox limits. */
-    static HostedGroup of(List<PartitionVerticle> partitions, int founded) {
+    static HostedGroup of(List<PartitionVerticle> partitions, int founded, int wholeFrom) {
         long commands = 0;
         long bytes = 0;
         for (PartitionVerticle partition : partitions) {
@@ -45,6 +47,6 @@ record HostedGroup(List<PartitionVerticle> partitions, int founded, Admission ad
             bytes += partition.settings().limits().inboxBytes();
         }
         Admission admission = new Admission((int) Math.min(commands, Integer.MAX_VALUE / 2));
-        return new HostedGroup(partitions, founded, admission, new WaitingBatches(admission, bytes));
+        return new HostedGroup(partitions, founded, wholeFrom, admission, new WaitingBatches(admission, bytes));
     }
 }

@@ -56,11 +56,11 @@ final class HostedGroups {
     }
 
     /** Partitions that begin with those of the hosted group are added to it. */
-    synchronized void host(String group, List<PartitionVerticle> partitions) {
+    synchronized void host(String group, List<PartitionVerticle> partitions, int wholeFrom) {
         Map<String, HostedGroup> more = new HashMap<>(groups);
         HostedGroup before = groups.getOrDefault(group, HostedGroup.NONE);
         boolean isGrown = before.partitions().contains(partitions.get(0));
-        more.put(group, HostedGroup.of(partitions, isGrown ? before.founded() : partitions.size()));
+        more.put(group, HostedGroup.of(partitions, isGrown ? before.founded() : partitions.size(), wholeFrom));
         groups = Map.copyOf(more);
         expected.removeIf(PartitionVerticle::hasEnded);
         if (partitions.size() >= needed(group)) {

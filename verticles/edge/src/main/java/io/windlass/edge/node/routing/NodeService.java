@@ -1,5 +1,6 @@
 package io.windlass.edge.node.routing;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.node.hosting.PartitionVerticle;
@@ -59,10 +60,10 @@ public final class NodeService implements Service, RunService {
 
     /**
      * Registers a group's partitions, ordered by number. Routing to them starts when this node has
-     * the shared tables of the lowest one. Any thread.
+     * the shared tables of the lowest one, and the result completes then. On an event loop if the group has split.
      */
-    public void host(String group, List<PartitionVerticle> partitions) {
-        relays.host(group, partitions, partition -> {
+    public Future<Void> host(String group, List<PartitionVerticle> partitions) {
+        return relays.host(group, partitions, splits().wholeFrom(partitions), partition -> {
             messengers.serve(partition);
             Errands.serve(partition, this);
             onHosted.accept(partition);

@@ -44,24 +44,29 @@ public final class Relays implements Uploads {
         return relay.orElseThrow();
     }
 
-    /** Hosts a group as soon as this node has the shared tables of its lowest partition. */
-    void host(String group, List<PartitionVerticle> partitions, Consumer<PartitionVerticle> onHosted) {
+    /** Hosts a group as soon as this node has the shared tables of its lowest partition, and {@code wholeFrom}. */
+    Future<Void> host(
+            String group,
+            List<PartitionVerticle> partitions,
+            Future<Integer> wholeFrom,
+            Consumer<PartitionVerticle> onHosted) {
         List<PartitionVerticle> fresh = new ArrayList<>(partitions);
         fresh.removeAll(Objects.requireNonNullElse(given.put(group, partitions), List.of()));
         fresh.forEach(
                 partition -> partition.onLocalChange(() -> partition.watches().departed()));
         List<Future<Void>> tables = fresh.stream().map(this::follow).toList();
         Future<Void> lowest = fresh.size() < partitions.size() ? hosting.get(group) : tables.get(0);
-        hosting.put(group, lowest.map(known -> {
+        hosting.put(group, lowest.compose(known -> wholeFrom).map(count -> {
             boolean isSplit =
                     groups.all().stream().anyMatch(one -> one.settings().group().equals(group));
-            groups.host(group, partitions);
+            groups.host(group, partitions, count);
             fresh.forEach(onHosted);
             if (isSplit) {
                 onSplit.forEach(listener -> listener.accept(group));
             }
             return null;
         }));
+        return hosting.get(group);
     }
 
     void whenSplit(Consumer<String> listener) {

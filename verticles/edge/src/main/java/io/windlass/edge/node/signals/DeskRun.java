@@ -56,7 +56,11 @@ public final class DeskRun implements OpenDesk {
         this.routes = routes;
         this.loop = ContextInternal.current().unwrap();
         Signals<?> signals = ((SignalFeature<?>) feature).signals();
-        this.lines = new DeskLines(partitions.size(), 1, this::send, out -> signals.desk(partitions.size(), out));
+        this.lines = new DeskLines(
+                partitions.size(),
+                1,
+                this::send,
+                out -> signals.desk(partitions.size(), () -> routes.wholeFrom(feature), out));
         loop.owner().setPeriodic(TURN_MILLIS, turn -> {
             attempt(this::turn);
             wake();

@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * Carries batches of signals between the desks and the views of all nodes. Any thread.
@@ -36,6 +37,7 @@ public final class SignalRoutes {
     private final Network network;
     private final List<Feature<?>> features;
     private final Function<Feature<?>, List<PartitionVerticle>> partitions;
+    private final ToIntFunction<Feature<?>> wholeFrom;
     private final List<DeskRun> desks = new CopyOnWriteArrayList<>();
     private final Map<Place, ViewRun<?>> views = new ConcurrentHashMap<>();
 
@@ -58,7 +60,11 @@ public final class SignalRoutes {
      * @param partitions returns a feature's partitions in order; empty until its group exists
      */
     public SignalRoutes(
-            Network network, List<Feature<?>> features, Function<Feature<?>, List<PartitionVerticle>> partitions) {
+            Network network,
+            List<Feature<?>> features,
+            Function<Feature<?>, List<PartitionVerticle>> partitions,
+            ToIntFunction<Feature<?>> wholeFrom) {
+        this.wholeFrom = wholeFrom;
         this.network = network;
         this.features = List.copyOf(features);
         this.partitions = partitions;
@@ -87,6 +93,10 @@ public final class SignalRoutes {
     /** The partitions that a feature's group has now. */
     List<PartitionVerticle> partitions(Feature<?> feature) {
         return partitions.apply(feature);
+    }
+
+    int wholeFrom(Feature<?> feature) {
+        return wholeFrom.applyAsInt(feature);
     }
 
     /** A partition as messages name it. */

@@ -80,7 +80,7 @@ final class FaultyNode implements AutoCloseable {
         service.host("money", List.of(partition));
         forwarding = Forwarding.between(PeerCalls.NONE, FEATURES, new ReplyMailboxes());
         HostedGroups groups = new HostedGroups(vertx);
-        groups.host("money", List.of(partition));
+        groups.host("money", List.of(partition), 0);
         IntFunction<Optional<PartitionVerticle>> find = any -> Optional.of(partition);
         desk = new ForwardDesk(
                 forwarding, groups, find, new Relay(vertx, service, forwarding, new MemoryPool("replies", 0), find));

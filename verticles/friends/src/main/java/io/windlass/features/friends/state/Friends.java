@@ -8,6 +8,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.split.Division;
 import io.windlass.kernel.split.Fork;
+import io.windlass.kernel.split.Forks;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.NameIndex;
@@ -42,6 +43,7 @@ public final class Friends implements DeletedUser.Source {
     private final SortedRecords<Expiries> expiriesByTime;
     private final Records<Id128, DeletedUser> deleted;
     private final SortedRecords<DeletedUser> deletedInOrder;
+    public final Forks forks;
     private final ByteStore texts;
     private final FriendGraph graph = new FriendGraph();
 
@@ -56,6 +58,7 @@ public final class Friends implements DeletedUser.Source {
         erasuresByTime = erasures.sortedBy(Erasure::untilNanos);
         invitations = Invitation.ROWS.in(source);
         oldInvitations = invitations.sortedBy(any -> 0);
+        forks = new Forks(source);
         texts = source.bytes();
         expiries = Expiries.ROWS.in(source);
         expiriesByTime = expiries.sortedBy(Expiries::wakeNanos);

@@ -41,12 +41,12 @@ public record Pair(@Tenant int tenant, String first, String second) {
 
     /** The route to the partition that owns the friendship. */
     public Route toFirst() {
-        return Route.of(tenant, first);
+        return Route.whole(tenant, first);
     }
 
     /** The route to the partition that keeps the copy. */
     public Route toSecond() {
-        return Route.of(tenant, second);
+        return Route.whole(tenant, second);
     }
 
     public byte[] toBytes() {

@@ -3,7 +3,6 @@ package io.windlass.features.friends.state;
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.record.PartitionKey;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
@@ -12,7 +11,7 @@ import io.windlass.kernel.record.Tenant;
 public record UserId(
         @Tenant int tenant,
 
-        @PartitionKey @Property(value = "The user.", example = "u1")
+        @PartitionKey @PartitionKey.Whole @Property(value = "The user.", example = "u1")
         String userId) {
     /** The hash that identifies the user in friendships and signals. */
     public Id128 key() {
@@ -20,16 +19,12 @@ public record UserId(
     }
 
     /** The index of the partition that the user belongs to. */
-    public int home(int partitions) {
-        return Slots.partitionIndex(slot(), partitions);
-    }
-
-    public int slot() {
-        return Slots.of(tenant, userId);
+    public int home(int partitions, int wholeFrom) {
+        return route().partition(partitions, wholeFrom).orElseThrow();
     }
 
     /** The route to the user's partition. */
     public Route route() {
-        return Route.of(tenant, userId);
+        return Route.whole(tenant, userId);
     }
 }
