@@ -17,7 +17,7 @@ public interface SharedTable {
         /** The source is no node. */
         UNKNOWN,
         ONE_PARTITION,
-        /** The group has several partitions, or does not exist yet. */
+        /** The group has several partitions, is splitting, or does not exist yet. */
         ANY_PARTITIONS,
         /** The owner wants the keys of a tenant in all partitions. */
         SPREAD

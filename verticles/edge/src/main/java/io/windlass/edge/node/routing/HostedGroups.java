@@ -129,7 +129,7 @@ final class HostedGroups {
         if (spreadsKeys) {
             return KeyLayout.SPREAD;
         }
-        return groups.getOrDefault(group, HostedGroup.NONE).partitions().size() == 1
+        return groups.getOrDefault(group, HostedGroup.NONE).partitions().size() == 1 && !held.contains(group)
                 ? KeyLayout.ONE_PARTITION
                 : KeyLayout.ANY_PARTITIONS;
     }

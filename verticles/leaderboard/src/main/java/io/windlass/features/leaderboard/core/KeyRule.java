@@ -74,6 +74,11 @@ public enum KeyRule {
         return !agrees(of(state).orElse(this), key);
     }
 
+    /** Whether a split has given a key to another partition. Its edge may have routed it before the split. */
+    public static boolean isForeign(Leaderboards state, int tenant, String key) {
+        return !state.forks.keeps(of(state).orElse(COLONS).route(tenant, key));
+    }
+
     boolean agrees(KeyRule other, String key) {
         return routed(key).equals(other.routed(key));
     }

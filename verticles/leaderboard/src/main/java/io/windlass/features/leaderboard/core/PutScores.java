@@ -7,6 +7,7 @@ import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
@@ -122,6 +123,9 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
     private Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found) {
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
             return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+        }
+        if (found.isEmpty() && KeyRule.isForeign(state, tenant, leaderboard)) {
+            return Outcome.answered(SharedTable.STALE);
         }
         if (found.isEmpty() && state.lifecycle().wouldMixCopies(name(), false)) {
             return Outcome.refused(LeaderboardRejection.PARTITIONING_DIFFERS);

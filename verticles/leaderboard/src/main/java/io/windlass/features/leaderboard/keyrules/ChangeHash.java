@@ -3,12 +3,14 @@ package io.windlass.features.leaderboard.keyrules;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.BoardHolders;
+import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.HashField;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
@@ -96,7 +98,9 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
             return Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
         }
         Optional<KeyRow> hash = state.keys().hash(name(), moment);
-
+        if (hash.isEmpty() && KeyRule.isForeign(state, tenant, key)) {
+            return Outcome.answered(SharedTable.STALE);
+        }
         Outcome<Leaderboards> outcome = decide(
                 field -> hash.flatMap(row -> state.keys().field(row.contents().hash(), field)));
         return KeyCommand.asHash(state, name(), moment, outcome);

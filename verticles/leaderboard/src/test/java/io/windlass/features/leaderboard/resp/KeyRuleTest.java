@@ -27,6 +27,7 @@ import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
+import io.windlass.kernel.feature.contract.SplitRuns;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespBatch.Line;
@@ -228,6 +229,17 @@ class KeyRuleTest {
 
         assertInstanceOf(Malformed.class, Plans.run(step, group, group::submit));
         assertEquals("2", send("ZSCORE game a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ZADD game 1 a", "HSET game a 1"})
+    void aChildOpensNoKeyOfAnotherPartition(String text) {
+        Line line = line(text);
+        var intent = (Verb.Intent<Leaderboards>) good(CommandParts.command(line).read(0, line.arguments()));
+
+        assertEquals(
+                SharedTable.STALE,
+                SplitRuns.split(group).submit(new Verb.Intent<>(intent.route().shifted(1), intent.command())));
     }
 
     @Test
