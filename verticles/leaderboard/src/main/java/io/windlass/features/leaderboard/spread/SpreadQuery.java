@@ -29,7 +29,7 @@ record SpreadQuery(Id128 leaderboard, Optional<Long> season, int partitions) {
     private static final Answer OPENING =
             new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened");
 
-    private static final Answer DIVIDING =
+    static final Answer DIVIDING =
             new Unavailable(Unavailable.Reason.STARTING, "a past season is being divided after a split: retry later");
 
     /** Reads the part of a leaderboard that one partition has; a record of plain data. */

@@ -44,9 +44,11 @@ public final class SpreadRanks {
     /** The plan of a query on the request's leaderboard in {@code season}, by default the current one. */
     public static Plan<Leaderboards> plan(
             Request request, Optional<Long> season, Function<SpreadRanks, Step<Leaderboards, Document>> steps) {
-
-        return partitions ->
-                steps.apply(new SpreadRanks(request, season, partitions)).map(Answer::done);
+        return partitions -> steps.apply(new SpreadRanks(request, season, partitions))
+                .<Answer>map(Answer::done)
+                .recover(why -> why.equals(SpreadQuery.DIVIDING)
+                        ? Plan.retry(() -> plan(request, season, steps).begin(partitions), why)
+                        : Plan.refuse(why));
     }
 
     public Step<Leaderboards, Document> top() {

@@ -13,11 +13,18 @@ import io.windlass.features.leaderboard.profile.Profiles;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.ScoreReport;
+import io.windlass.features.leaderboard.spread.SpreadRanks;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.feature.contract.SplitRuns;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import java.util.HashMap;
@@ -93,6 +100,26 @@ class PastSeasonsTest {
         compare();
         assertEquals(null, archived.rows().get("remains"));
         assertTrue(archived.rows().get("scores") <= 12, archived.rows()::toString);
+    }
+
+    @Test
+    void ranksWaitUntilASplitHasDividedTheirSeason() {
+        play("hash", "shared", "desc");
+        archived.settle();
+        archived = archived.split();
+        var read = ReadRequest.read(
+                0,
+                archived.group().partitions().get(0).shared(),
+                List.of(LeaderboardFields.ID, LeaderboardFields.LIMIT),
+                Map.of("id", "race"));
+        var plan = SpreadRanks.plan(((Read.Good<Request>) read).value(), Optional.of(1L), SpreadRanks::seasons);
+
+        var pause = (Plan.Pending<Leaderboards, Answer>) Plans.next(plan.begin(4), archived.group());
+        archived.settle();
+
+        assertTrue(
+                Plans.run(pause.next().apply(Plan.OK), archived.group(), archived.group()::submit)
+                        instanceof Answer.Accepted);
     }
 
     @ParameterizedTest
