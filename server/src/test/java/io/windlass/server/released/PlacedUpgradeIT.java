@@ -3,8 +3,10 @@ package io.windlass.server.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.client.Await;
+import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.cli.VerbRun;
+import io.windlass.server.it.harness.BoardStreams;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
@@ -48,6 +50,8 @@ class PlacedUpgradeIT {
     private final String peers =
             NODES.stream().map(node -> node + "=127.0.0.1:" + Launch.freePort()).collect(Collectors.joining(","));
 
+    private int livePartitions = 3;
+
     @TempDir
     private Path directory;
 
@@ -74,6 +78,38 @@ class PlacedUpgradeIT {
         // Until the raise, this node cannot read what the others relay, and logs so.
         restartOnThisBuild(1);
         upgrade();
+    }
+
+    @Test
+    void streamsOfFormat4GoOnAfterTheFirstSplit() throws IOException {
+        livePartitions = 1;
+        start(Release.FORMAT_4);
+        NODES.forEach(one -> awaitFormat(one, 4));
+        running.values().forEach(RunningServer::kill);
+        for (int node : NODES) {
+            running.put(node, launch(node).start());
+        }
+        running.values().forEach(RunningServer::awaitReady);
+        Map<String, List<String>> heard = new TreeMap<>();
+        for (int half = 0; half < 2; half++) {
+            String id = Slots.idIn(0, half, 2);
+            Await.until(() -> client(1)
+                            .post("/v1/leaderboards", "{\"id\":\"" + id + "\"}")
+                            .status()
+                    <= 201);
+            heard.put(id, BoardStreams.watch(client(1), id));
+        }
+
+        Await.untilAsserted(() -> client(1).post("/v1/cluster/format", "").has("/format", "" + FormatFeature.NEWEST));
+        Splits.split(client(1), "live", 2);
+
+        heard.forEach((id, texts) -> {
+            Await.until(() -> client(2)
+                            .post("/v1/leaderboards/" + id + "/scores", "{\"user\":\"ann\",\"score\":7}")
+                            .status()
+                    == 200);
+            Await.until(() -> String.join("", texts).contains("ann"));
+        });
     }
 
     private void start(Release release) throws IOException {
@@ -149,7 +185,7 @@ class PlacedUpgradeIT {
                 .with("peers.nodes=" + peers)
                 .with("peers.replicas=1")
                 .with("groups.money.partitions=4")
-                .with("groups.live.partitions=3")
+                .with("groups.live.partitions=" + livePartitions)
                 .with("groups.queue.partitions=3");
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
 import io.windlass.server.it.friends.LivePhone;
+import io.windlass.server.it.harness.BoardStreams;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
@@ -13,15 +14,11 @@ import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.it.harness.Splits;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +78,7 @@ class LiveSplitIT {
             node.post(BOARDS, "{\"id\":\"outside\",\"backend\":\"redis\",\"tie\":\"shared\"}")
                     .expect(201);
             Map<String, List<String>> heard = new TreeMap<>();
-            IDS.forEach(id -> heard.put(id, watch(node, id)));
+            IDS.forEach(id -> heard.put(id, BoardStreams.watch(node, id)));
             for (int round = 1; round <= 3; round++) {
                 String event = "e" + round;
                 String best = "" + 110 * round;
@@ -190,24 +187,6 @@ class LiveSplitIT {
                 Await.untilAsserted(() -> assertTrue(redis.send(read).endsWith(score), read));
             }
         }
-    }
-
-    private static List<String> watch(Client node, String id) {
-        List<String> heard = new CopyOnWriteArrayList<>();
-        URI address = URI.create(
-                node.base().resolve(BOARDS + "/" + id + "/live").toString().replaceFirst("http", "ws"));
-        node.http()
-                .newWebSocketBuilder()
-                .buildAsync(address, new WebSocket.Listener() {
-                    @Override
-                    public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean isLast) {
-                        heard.add(data.toString());
-                        from.request(1);
-                        return null;
-                    }
-                })
-                .join();
-        return heard;
     }
 
     private static void open(Client node) {

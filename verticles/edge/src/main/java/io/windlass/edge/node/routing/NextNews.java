@@ -32,7 +32,6 @@ record NextNews<S>(Feature<S> feature, Origin origin, RelaySessions.Turn turn)
     }
 
     @Override
-    @SuppressWarnings("unchecked") // The origin is that of a watch of this feature.
     public void run(Host host, ReplyWay<Optional<List<Document>>> onResult) {
         Optional<RelaySessions.Session> known = host.sessions().take(turn);
         if (known.isPresent()) {
@@ -41,10 +40,7 @@ record NextNews<S>(Feature<S> feature, Origin origin, RelaySessions.Turn turn)
             open.watch.next();
             return;
         }
-        Origin.Call call = ((Read.Good<Origin.Call>) origin.read(host.service())).value();
-        Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>)
-                        ((Verb.Watch<S>) call.verb()).reader().read(call.request()))
-                .value();
+        Verb.Watching<S> watching = watching(origin, host.service());
         // The strong read keeps this replica from showing less than an earlier one has.
         host.questions()
                 .ask(
@@ -61,6 +57,15 @@ record NextNews<S>(Feature<S> feature, Origin origin, RelaySessions.Turn turn)
                                                 : Optional.of(List.of()));
                             }
                         }));
+    }
+
+    /** Reads a watch with the tables that this node has now. */
+    @SuppressWarnings("unchecked") // The origin is that of a watch of this feature.
+    static <S> Verb.Watching<S> watching(Origin origin, NodeService service) {
+        Origin.Call call = ((Read.Good<Origin.Call>) origin.read(service)).value();
+        return ((Read.Good<Verb.Watching<S>>)
+                        ((Verb.Watch<S>) call.verb()).reader().read(call.request()))
+                .value();
     }
 
     private void begin(Host host, Watcher<S> watcher, ReplyWay<Optional<List<Document>>> onResult) {

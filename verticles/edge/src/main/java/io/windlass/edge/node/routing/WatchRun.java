@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 final class WatchRun<S> implements Watch {
     private static final long PAUSE_NANOS = 500_000_000;
 
+    private final NodeService service;
     private final Questions questions;
     private final Feature<S> feature;
     private final Route route;
@@ -38,12 +39,13 @@ final class WatchRun<S> implements Watch {
     private boolean hasEnded;
 
     WatchRun(
-            Questions questions,
+            NodeService service,
             Feature<S> feature,
             Verb.Watching<S> watching,
             Optional<Origin> origin,
             Consumer<List<Document>> onNews) {
-        this.questions = questions;
+        this.service = service;
+        this.questions = service.questions();
         this.feature = feature;
         this.route = watching.first().route();
         this.watcher = watching.watcher();
@@ -64,7 +66,7 @@ final class WatchRun<S> implements Watch {
         if (watching.watcher() instanceof Follower<S> follower) {
             return new FollowRun<>(questions.vertx(), service, feature, follower, onNews).begin();
         }
-        return new WatchRun<>(questions, feature, watching, Origin.of(request), onNews).begin();
+        return new WatchRun<>(service, feature, watching, Origin.of(request), onNews).begin();
     }
 
     /** Starts watching; the first update is delivered after this method returns. */
@@ -104,12 +106,22 @@ final class WatchRun<S> implements Watch {
         }
     }
 
+    /** A split may store another rule of routing, so the request is read again with the tables of the children. */
     private void moveToChild() {
-        partition = questions.groups().find(feature, route).orElseThrow();
         relayed = Optional.empty();
-        if (partition.hasEnded()) {
+        if (questions.groups().of(feature).get(0).hasEnded()) {
             later();
         } else {
+            service.align(feature, areKnown -> home.put(areKnown ? this::beginInChild : this::later));
+        }
+    }
+
+    private void beginInChild() {
+        if (!hasEnded && local.isEmpty() && relayed.isEmpty()) {
+            Route now = origin.map(
+                            one -> NextNews.watching(one, service).first().route())
+                    .orElse(route);
+            partition = questions.groups().find(feature, now).orElseThrow();
             begin();
         }
     }
