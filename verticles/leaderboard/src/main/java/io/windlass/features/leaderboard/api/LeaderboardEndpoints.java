@@ -104,7 +104,8 @@ public final class LeaderboardEndpoints {
         Player player = Player.of(request.tenant(), leaderboard, request.get(LeaderboardFields.USER));
         ScoreReport report = new ScoreReport(
                 delta.isPresent(), delta.or(() -> score).orElseThrow(), request.find(LeaderboardFields.SUBSCORE));
-        ReportScore command = new ReportScore(player, report, SpreadNames.has(request));
+        ReportScore command =
+                new ReportScore(player, report, SpreadNames.has(request), SpreadNames.isByWholeIds(request));
 
         Optional<CommandId> id = request.find(LeaderboardFields.EVENT_ID).map(CommandId::of);
         Optional<String> name = request.find(LeaderboardFields.NAME);

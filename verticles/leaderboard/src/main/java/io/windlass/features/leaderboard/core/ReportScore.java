@@ -11,9 +11,11 @@ import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.score.Score;
 import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.ports.memory.Growth;
 import io.windlass.kernel.ports.memory.Holder;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -21,18 +23,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports a user's score or delta: spread u8 | player | report.
+ * Reports a user's score or delta: spread u8 (2 = by the whole id) | player | report.
  *
  * @param player the user and leaderboard
  * @param report the score or delta
  * @param isSpread whether the sender routed the command as for a spread leaderboard; on a mismatch
  *     it may be in the wrong partition and must be retried
+ * @param isByWholeId the same for the whole id of the user
  */
 @Message(value = 0x0202, format = 1)
-public record ReportScore(Player player, ScoreReport report, boolean isSpread) implements LeaderboardCommand {
+public record ReportScore(
+        Player player,
+        ScoreReport report,
+        boolean isSpread,
+        @Since(5) boolean isByWholeId) implements LeaderboardCommand {
+    private static final int BY_WHOLE_ID = 2;
+
+    public ReportScore(Player player, ScoreReport report, boolean isSpread) {
+        this(player, report, isSpread, false);
+    }
+
     @Override
     public void write(Sink sink) {
-        sink.u8(isSpread ? 1 : 0);
+        sink.u8(isByWholeId ? BY_WHOLE_ID : isSpread ? 1 : 0);
         player.write(sink);
         report.write(sink);
     }
@@ -65,6 +78,9 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
         if (found.get().rules().isSpread() != isSpread) {
             return Outcome.answered(new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened"));
         }
+        if (found.get().hashesWholeIds() != isByWholeId) {
+            return Outcome.answered(SharedTable.STALE);
+        }
         if (found.get().isRanged() && state.ranges.receivers(found.get()).anyMatch(state.channels()::isFull)) {
             return Outcome.answered(
                     new Unavailable(Unavailable.Reason.OVERLOADED, "the partition of a range is behind: retry later"));
@@ -94,7 +110,7 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
     }
 
     static ReportScore read(Source source) {
-        boolean isSpread = source.u8() != 0;
-        return new ReportScore(Player.read(source), ScoreReport.read(source), isSpread);
+        int spread = source.u8();
+        return new ReportScore(Player.read(source), ScoreReport.read(source), spread != 0, spread == BY_WHOLE_ID);
     }
 }

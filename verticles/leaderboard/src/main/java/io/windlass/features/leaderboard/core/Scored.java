@@ -142,7 +142,8 @@ public record Scored(
         ReportScore score = new ReportScore(
                 Player.of(row.tenant(), state.idOf(row), userOf(state)),
                 report,
-                row.rules().isSpread());
+                row.rules().isSpread(),
+                row.hashesWholeIds());
         if (!row.isDeleted() && state.profiles().hasMetadata(member)) {
             return PlayerCommand.report(score, event, Profile.Change.NONE);
         }

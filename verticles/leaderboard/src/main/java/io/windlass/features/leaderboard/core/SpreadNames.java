@@ -55,8 +55,11 @@ public record SpreadNames(
 
     /** The partition of a member of the request's spread leaderboard. */
     public static Route home(Request request, String user) {
-        boolean isWhole = request.shared(SpreadNames.class).byWholeIds.contains(name(request));
-        return (isWhole ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS).home(request.tenant(), user);
+        return (isByWholeIds(request) ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS).home(request.tenant(), user);
+    }
+
+    public static boolean isByWholeIds(Request request) {
+        return request.shared(SpreadNames.class).byWholeIds.contains(name(request));
     }
 
     public static boolean isRanged(Request request) {

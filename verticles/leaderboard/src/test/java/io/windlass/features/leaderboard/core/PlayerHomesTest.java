@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +39,14 @@ class PlayerHomesTest {
         boards.open("partition", "hash");
 
         assertEquals(1, partitionsUsedAfterASplit());
+    }
+
+    @Test
+    void aReportThatWasRoutedForAnEarlierLeaderboardIsRefused() {
+        boards.open("partition", "hash");
+        var report = new ReportScore(Player.of(0, "race", "steam:1"), new ScoreReport(true, 1, Optional.empty()), true);
+
+        assertEquals(SharedTable.STALE, boards.group().submit(new Verb.Intent<>(Route.of(0, "steam:1"), report)));
     }
 
     private long partitionsUsedAfterASplit() {
