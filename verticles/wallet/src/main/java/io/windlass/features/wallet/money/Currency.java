@@ -53,6 +53,21 @@ public record Currency(int number, long packedCode, int numeric, int scale, long
         return new BigDecimal(minorUnits, scale).toPlainString();
     }
 
+    /** The rows of one currency are equal in all partitions, although each stores the name in another place. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Currency that
+                && number == that.number
+                && packedCode == that.packedCode
+                && numeric == that.numeric
+                && scale == that.scale;
+    }
+
+    @Override
+    public int hashCode() {
+        return number;
+    }
+
     private static final class Layout implements RowType<Currency> {
         @Override
         public String name() {

@@ -4,6 +4,7 @@ import static io.windlass.features.wallet.PartitionedWallet.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,6 +88,21 @@ class PrefixSumTest {
 
     private static Map<String, Object> leg(String from, String to) {
         return Map.of("from_account", from, "to_account", to, "amount", "1.00", "currency", "USD");
+    }
+
+    @Test
+    void aTransferInARegisteredCurrencyCountsOnce() {
+        wallet.open("an-account-whose-id-shifts-the-texts-of-its-partition", "customer");
+        for (int home = 1; home <= 4; home++) {
+            wallet.submit(home, new CurrencyCommand.RegisterCurrency(0, 0, "PTS", "Points"));
+            wallet.open(PartitionedWallet.in(home), "customer", "currency", "PTS", "overdraft_limit", "9");
+        }
+        for (int home = 2; home <= 4; home++) {
+            wallet.transfer("t" + home, PartitionedWallet.in(1), PartitionedWallet.in(home), "1", "currency", "PTS");
+        }
+        wallet.carryAll();
+
+        has(sum(PartitionedWallet.in(1)), "'posted':'-3'");
     }
 
     @Test
