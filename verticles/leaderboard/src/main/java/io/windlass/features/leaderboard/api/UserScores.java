@@ -29,6 +29,7 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -149,7 +150,10 @@ final class UserScores {
         return partitions -> find(new FindScores(user, 0, 1), partitions, new ArrayList<>())
                 .map(all -> Answer.done(out -> out.list(
                         "scores",
-                        all.stream().filter(one -> one.counts(partitions)).toList())));
+                        all.stream()
+                                .filter(one -> one.counts(partitions))
+                                .sorted(Comparator.comparing(one -> one.player.leaderboard()))
+                                .toList())));
     }
 
     private static Plan<Leaderboards> erase(EndUser user) {

@@ -52,6 +52,14 @@ class RevocationTest {
     }
 
     @Test
+    void theExportListsTheLeaderboardsByTheirIds() {
+        boards.call("POST /v1/leaderboards", "id", "bridge");
+        boards.call("POST " + BOARD + "/scores", "id", "bridge", "user", "honest", "delta", 1L);
+        String export = boards.call("GET /v1/users/{user_id}/scores", "user_id", "honest");
+        assertTrue(export.matches(".*bridge.*chess.*"), export);
+    }
+
+    @Test
     void fromTheBeginningNothingIsLeft() {
         String answer = revoke("1:0");
         assertTrue(answer.contains("\"score\":null"), answer);
