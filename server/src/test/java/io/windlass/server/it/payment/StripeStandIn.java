@@ -63,11 +63,16 @@ public final class StripeStandIn implements AutoCloseable {
 
     /** Lists a fee with each id as the account's balance transactions. */
     public void listFees(String... ids) {
+        list("fee", ids);
+    }
+
+    /** Lists an entry of a category with each id. */
+    public void list(String category, String... ids) {
         ArrayNode data = ((ObjectNode) objects).putObject("list").putArray("data");
         for (String id : ids) {
             data.addObject()
                     .put("id", id)
-                    .put("reporting_category", "fee")
+                    .put("reporting_category", category)
                     .put("amount", -5)
                     .put("currency", "usd");
         }

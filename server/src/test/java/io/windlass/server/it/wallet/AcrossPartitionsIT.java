@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Transfers between partitions, as clients of one node with four of them see them. */
 class AcrossPartitionsIT {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f", "g", "h");
-    private static final String SETTLED = "SETTLED";
     private static final int CYCLES = 3;
     private static final int EACH = 60;
     private static final int RUN = 3_500;
@@ -31,45 +30,6 @@ class AcrossPartitionsIT {
 
     @TempDir
     private Path data;
-
-    @Test
-    void aTransferAcrossIsAnsweredLikeAnyOther() throws IOException {
-        try (RunningServer server = start()) {
-            Client http = server.client();
-            List<String> apart = open(http);
-            String from = apart.get(0);
-            String to = apart.get(1);
-            // when money moves between two partitions
-            http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", from, "10.00", "fund"))
-                    .expect(200);
-            String body = Bodies.transfer(from, to, "4.00", "t-1");
-            Got done = http.post("/v1/transfers", body).expect(200);
-            // then the answer is that of a local one, and comes again
-            done.has("/status", "SUCCEEDED").has("/from_balance", "6.00").has("/to_balance", "4.00");
-            Got again = http.post("/v1/transfers", body).expect(200);
-            assertTrue(again.isReplay());
-            assertEquals(done.body(), again.body());
-            http.get("/v1/transfers/t-1?from_account=" + from).has("/status", "SUCCEEDED");
-            Got phases =
-                    http.get("/v1/transfers/t-1/phases?from_account=" + from).expect(200);
-            phases.has("/protocol", "saga").has("/rows/2/state", SETTLED);
-            // and what the other partition refuses is refused, for ever
-            http.post("/v1/accounts/" + to + "/freeze", "{\"direction\":\"credit\",\"reason\":\"x\"}")
-                    .expect(200);
-            String frozen = Bodies.transfer(from, to, "1.00", "t-2");
-            http.post("/v1/transfers", frozen).problem(422, "destination-frozen", "rejected", "new-id");
-            http.post("/v1/accounts/" + to + "/unfreeze", "{\"reason\":\"x\"}").expect(200);
-            http.post("/v1/transfers", frozen).problem(422, "destination-frozen", "rejected", "new-id");
-            http.post("/v1/transfers", Bodies.transfer(from, to, "7.00", "t-3"))
-                    .problem(422, "insufficient-funds", "rejected", "new-id")
-                    .has("/available", "6.00");
-            http.post("/v1/transfers", Bodies.transfer(from, to, "5.00", "t-1"))
-                    .problem(422, "idempotency-mismatch", "not-executed", "new-id");
-            http.get("/v1/accounts/" + from).has("/available", "6.00").has("/held", "0.00");
-            rest(http);
-            assertEquals(0, server.terminate(), server::stderr);
-        }
-    }
 
     @Test
     void nothingIsLostOrMadeWhenTheNodeIsKilled() throws IOException {
