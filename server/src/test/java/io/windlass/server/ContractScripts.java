@@ -23,7 +23,7 @@ import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenForStripes;
+import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -77,7 +77,7 @@ final class ContractScripts {
             int dollar =
                     called.live().decided().findCurrency("USD").orElseThrow().number();
             called.live()
-                    .submit(new OpenForStripes(
+                    .submit(new OpenUnstriped(
                             new OpenAccount(0, "till", dollar, AccountKind.EXTERNAL, 0, Metadata.NONE)));
             called.live().submit(new VersionGaps.SkipVersions(1));
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));

@@ -40,7 +40,7 @@ class WalletSplitIT {
         Vertx vertx = Vertx.vertx();
         try (PlacedNodes nodes = new PlacedNodes(directory, 1, "systems=wallet", "groups.money.partitions=1")) {
             Client node = nodes.client(1);
-            node.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\",\"striped\":true}")
+            node.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\"}")
                     .expect(201);
             CUSTOMERS.forEach(id ->
                     node.put("/v1/accounts/" + id, "{\"currency\":\"USD\"}").expect(201));

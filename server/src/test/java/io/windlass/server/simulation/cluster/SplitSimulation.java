@@ -113,7 +113,7 @@ final class SplitSimulation implements Lending {
 
     private void begin(Answers answers) {
         Router router = new Router(chance.fork(), cluster, ledgers, drawn.confirmed());
-        Names names = new Names(each.partitions(), each.accounts());
+        Names names = new Names(each.partitions(), each.accounts()).forSplits();
         Handles handles = new Handles();
         for (int i = 1; i <= each.clients(); i++) {
             Chance own = chance.fork();

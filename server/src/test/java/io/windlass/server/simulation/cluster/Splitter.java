@@ -65,6 +65,7 @@ final class Splitter {
 
     private final int strikePercent;
     private boolean isAsking;
+    private boolean isRaised;
 
     /** Until then, no command of a driver reaches the highest partition. */
     private long cutOffUntilNanos;
@@ -109,6 +110,11 @@ final class Splitter {
                 && other.isUp()
                 && !cluster.network().way(other.name(), node.name()).isCut()) {
             fork(node, other.ledgers());
+        }
+        if (ledgers.size() == 1 && !isRaised) {
+            // The banks of a lone partition decline their stripes, which needs format 5.
+            submit(ledgers.get(0), new RaiseFormat(FormatFeature.NEWEST))
+                    .onSuccess(reply -> isRaised |= reply.isAccepted());
         }
         if (!isDone() && !isAsking && left.getAsInt() <= moments.get(generation(ledgers))) {
             isAsking = true;

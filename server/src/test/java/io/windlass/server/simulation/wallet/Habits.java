@@ -121,6 +121,9 @@ public final class Habits implements Wishes {
         fields.put("currency", id.startsWith("j") ? "JPY" : "USD");
         if (id.contains("bank")) {
             fields.put("kind", "external");
+            if (names.declinesStripes()) {
+                fields.put("striped", false);
+            }
         } else if (chance.percent(20)) {
             fields.put("overdraft_limit", Integer.toString(chance.between(1, 50)));
         }

@@ -19,6 +19,7 @@ public final class Names {
 
     private final int partitions;
     private final Map<String, List<String>> ids = new HashMap<>();
+    private boolean declinesStripes;
 
     /** Creates ids for the given numbers of partitions and of accounts for each currency. */
     public Names(int partitions, int accounts) {
@@ -30,6 +31,16 @@ public final class Names {
             ids.put("u" + index, search("u-", index, accounts));
             ids.put("j" + index, search("j-", index, accounts));
         }
+    }
+
+    /** Keeps the banks in one partition when a lone one splits. */
+    public Names forSplits() {
+        declinesStripes = partitions == 1;
+        return this;
+    }
+
+    boolean declinesStripes() {
+        return declinesStripes;
     }
 
     int partitions() {

@@ -47,6 +47,11 @@ public final class Formats {
         return source.foreignRows(ROWS).map(Formats::read).orElse(FIRST);
     }
 
+    /** Whether a partition has stored at least {@code format}. Tables without this feature know no older one. */
+    public static boolean isReached(TableSource source, int format) {
+        return source.foreignRows(ROWS).isEmpty() || storedIn(source) >= format;
+    }
+
     private static int read(Rows<InUse> rows) {
         return rows.count() == 0 ? FIRST : (int) rows.word(1, 1);
     }

@@ -56,6 +56,7 @@ final class WalletDivision {
             .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)
             .by((state, fork) -> Holds.of(state).divide(fork), Hold.ROWS, HoldRemark.ROWS)
+            .prepared(Stripes::begin)
             .by(
                     (state, fork) -> state.heritage().divide(state, fork),
                     Stream.of(Wallets.TABLES, List.of(Transit.ROWS, Stripe.ROWS, Stripes.HANDLES))

@@ -5,7 +5,7 @@ import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenForStripes;
+import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
@@ -112,7 +112,7 @@ public final class WalletFeature
     private static final List<MessageType<Command<Wallets>>> COMMANDS = Stream.concat(
                     MessageTypes.<Command<Wallets>>of(
                             OpenAccount.class,
-                            OpenForStripes.class,
+                            OpenUnstriped.class,
                             AccountCommand.class,
                             StripingCommand.class,
                             Transfer.class,
@@ -152,7 +152,7 @@ public final class WalletFeature
                     RunTransfers.events(),
                     MessageTypes.<Event<Wallets>>of(
                             ArchivalEvent.class,
-                            OpenForStripes.StripesPlanned.class,
+                            OpenUnstriped.StripesDeclined.class,
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
                             HoldGroupWithdrawn.class,

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.accounts.AccountCommand;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenForStripes;
+import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
@@ -212,7 +212,7 @@ public final class PartitionedWallet {
         Verb.Intent<Wallets> intent = wanted.in(partitions, first);
         int partition = 1 + intent.route().partition(partitions).orElseThrow();
         boolean isOfAccount = intent.command() instanceof OpenAccount
-                || intent.command() instanceof OpenForStripes
+                || intent.command() instanceof OpenUnstriped
                 || intent.command() instanceof AccountCommand;
         if (intent.spread().isEmpty()
                 || (partitions == 1 && !intent.command().isAlwaysPlanned())

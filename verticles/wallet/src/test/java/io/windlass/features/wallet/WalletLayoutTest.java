@@ -9,7 +9,7 @@ import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenForStripes;
+import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.accounts.StripingEvent;
 import io.windlass.features.wallet.api.WalletEndpoints;
@@ -190,7 +190,7 @@ class WalletLayoutTest {
         samples.put("TryAbandoned", TryAbandoned.of(HoldSamples.all().get("BranchTried")));
         samples.put("VersionsSkipped", new VersionGaps.VersionsSkipped(new VersionGaps.SkipVersions(0x11), 0x12));
         OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
-        samples.put("StripesPlanned", new OpenForStripes.StripesPlanned(new OpenForStripes(bank), 0x66));
+        samples.put("StripesDeclined", new OpenUnstriped.StripesDeclined(new OpenUnstriped(bank), 0x66));
         return samples;
     }
 

@@ -38,6 +38,10 @@ class WalletSplitProperties {
         PartitionedWallet split = new PartitionedWallet(count).funded();
         whole.open("fees", "system");
         split.open("fees", "system");
+        if (count == 1) {
+            split.open("bank", "external", "striped", false);
+            split.open("fees", "system", "striped", false);
+        }
         split.crowd();
         split.submit(1, new ArchivalCommand.BeginCheckpoints());
         List<Call> calls = new ArrayList<>();
@@ -83,9 +87,8 @@ class WalletSplitProperties {
         Random random = new Random(seed);
         PartitionedWallet whole = new PartitionedWallet(1).funded();
         PartitionedWallet split = new PartitionedWallet(1).funded();
-        assertEquals(whole.open("bank", "external"), split.open("bank", "external", "striped", true));
         whole.open("fees", "system");
-        split.open("fees", "system", "striped", true);
+        split.open("fees", "system");
         PartitionedWallet.has(split.transfer("fund-1", "bank", PartitionedWallet.in(1), "10.00"), "from_balance");
         List<Call> calls = new ArrayList<>();
         Map<Call, String> lasting = new LinkedHashMap<>();

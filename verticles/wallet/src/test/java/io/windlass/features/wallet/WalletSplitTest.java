@@ -5,6 +5,7 @@ import static io.windlass.features.wallet.PartitionedWallet.has;
 import static io.windlass.features.wallet.PartitionedWallet.home;
 import static io.windlass.features.wallet.PartitionedWallet.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,6 +87,26 @@ class WalletSplitTest {
     }
 
     @Test
+    void theFirstSplitStripesTheAccountsThatSeveralPartitionsWouldHaveStriped() {
+        PartitionedWallet one = new PartitionedWallet(1).funded();
+        one.open("fees", "system");
+        one.open("whole", "external", "striped", false);
+        one.open("shop:till", "system", "affinity", true);
+        one.open("older", "external");
+        one.open("older", "external", "striped", false);
+
+        one.split();
+        one.split();
+
+        List.of("bank", "fees").forEach(id -> has(one.read(id, ""), "'stripes':4"));
+        List.of("whole", "shop:till", "older", in(1))
+                .forEach(id -> assertFalse(one.read(id, "").contains("stripes"), id));
+        IntStream.rangeClosed(1, 4).forEach(i -> has(one.transfer("t" + i, "bank", in(i), "1.00"), "SUCCEEDED"));
+        has(one.transfer("fund-1", "bank", in(4), "10.00"), "idempotency-mismatch");
+        one.checkRest();
+    }
+
+    @Test
     void aChildFreesTheRowsOfItsSibling() {
         PartitionedWallet one = new PartitionedWallet(1).funded();
         for (int i = 0; i < 8_000; i++) {
@@ -101,7 +122,7 @@ class WalletSplitTest {
             assertTrue(tables.memoryBytes() < parent * 0.95, tables.memoryBytes() + " of " + parent);
             accounts += tables.committed().rows(AccountRow.ROWS).count();
         }
-        assertEquals(8_005, accounts);
+        assertEquals(8_004 + 2, accounts, "the customers, and two stripes of the bank");
         one.stands("user-7999", "0.00", "0.00", "0.00");
         has(one.read("bank", "/statement"), in(1), in(2), in(3), in(4));
         has(one.open("late", "customer"), "'account_id':'late'");

@@ -2,7 +2,7 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenForStripes;
+import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
@@ -25,18 +25,20 @@ import java.util.Optional;
  * @param first the number of the group's lowest partition
  */
 record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
-    /** The intent of an opening. External and system accounts without affinity get stripes. */
+    /** The intent of an opening. A group of one partition runs its command, and any other one its plan. */
     static Verb.Intent<Wallets> of(Request request, OpenAccount opening) {
         String accountId = opening.accountId();
-        boolean isStriped = opening.kind() != AccountKind.CUSTOMER
-                && !accountId.contains(":")
-                && (request.find(WalletFields.STRIPED).orElse(true) || Catalog.isStriped(request, accountId));
-        boolean isPlanned = isStriped && request.find(WalletFields.STRIPED).orElse(false) && request.writes(5);
+        Route route = Route.of(opening.tenant(), accountId);
+        if (opening.kind() == AccountKind.CUSTOMER || accountId.contains(":")) {
+            return new Verb.Intent<>(route, opening);
+        }
+        boolean isStriped = request.find(WalletFields.STRIPED).orElse(true) || Catalog.isStriped(request, accountId);
         return new Verb.Intent<>(
-                Route.of(opening.tenant(), accountId),
-                isPlanned ? new OpenForStripes(opening) : opening,
+                route,
+                isStriped || !request.writes(5) ? opening : new OpenUnstriped(opening),
                 Optional.empty(),
-                isStriped ? Optional.of(first -> new StripedOpening(opening, first)) : Optional.empty());
+                Optional.of(first ->
+                        isStriped ? new StripedOpening(opening, first) : partitions -> Plan.submit(route, opening)));
     }
 
     @Override

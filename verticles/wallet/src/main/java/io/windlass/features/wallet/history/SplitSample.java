@@ -3,7 +3,6 @@ package io.windlass.features.wallet.history;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Heritage;
-import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Route;
@@ -64,8 +63,7 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
                 && !isStriped(state, transfer.to().name());
     }
 
-    /** An account with the handle of a stripe has one in each child. */
-    private static boolean isStriped(Wallets state, Id128 name) {
-        return state.stripes().has(name) || state.stripes().local(state.handleOf(name) | Stripes.HANDLE_BIT) != 0;
+    private boolean isStriped(Wallets state, Id128 name) {
+        return state.stripes().has(name) || (partitions == 2 && state.stripes().isDue(state, state.handleOf(name)));
     }
 }

@@ -117,9 +117,6 @@ public final class Heritage {
         IntStream.range(0, Slots.COUNT)
                 .filter(slot -> keeper(fork, parent, slot) == sibling)
                 .forEach(leaving::set);
-        if (fork.partitions() == 2) {
-            state.stripes().beginPlanned(state, parent);
-        }
         departed.reserve();
         for (long number = 1; number <= state.accountCount(); number++) {
             long handle = state.handleAt(number);

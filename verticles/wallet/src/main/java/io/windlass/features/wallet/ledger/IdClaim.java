@@ -87,7 +87,7 @@ public record IdClaim(Id128 scope, Id128 id, Id128 owner, int partition) {
         return isKept(state) || state.lookUp(last(state).scope, id) == 0 ? 0 : state.sequenceOf(scope, id);
     }
 
-    public DecidedId row(Moment moment) {
+    DecidedId row(Moment moment) {
         return new DecidedId(scope, id, moment.sequence(), fingerprint(partition));
     }
 

@@ -7,6 +7,7 @@ import io.windlass.features.wallet.standing.StripeLock;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.Records;
@@ -15,6 +16,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
+import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
@@ -46,6 +48,9 @@ public final class Stripes {
 
     public static final RowType<NamedRow> HANDLES = NamedRow.rows("stripe-handles");
     public static final List<RowType<?>> TABLES = List.of(Stripe.ROWS, Closing.ROWS, HANDLES);
+
+    /** The first word of a key in {@link #HANDLES} whose account has declined stripes. */
+    private static final long DECLINED = 1;
 
     private final Records<Id128, Stripe> stripes;
     private final Records<Id128, Closing> closings;
@@ -158,21 +163,42 @@ public final class Stripes {
         stripes.put(stripe);
     }
 
-    /** Whether {@link #plan} has room for an account, and lacks it. */
-    public boolean canPlan(long handle) {
-        return handles.count() < COUNT_MAX && local(handle | HANDLE_BIT) == 0;
+    public boolean isDeclined(long handle) {
+        return handles.contains(Key.of(new Id128(DECLINED, handle)));
     }
 
-    /** Notes an account of the only partition. It has a handle here, and no stripe until the first split. */
-    public void plan(long handle) {
-        handles.add(new NamedRow(new Id128(0, handle), handle));
+    /** Keeps the first split from striping an account. */
+    public void decline(long handle) {
+        handles.add(new NamedRow(new Id128(DECLINED, handle), handle));
     }
 
-    /** Makes stripes of the planned accounts, before the only partition divides its rows. */
-    void beginPlanned(Wallets state, int partition) {
-        for (int row = 0; row < handles.count(); row++) {
-            long handle = handles.wordAt(row, NamedRow.HANDLE);
-            stripes.put(new Stripe(state.nameOf(handle), handle, partition, 1, 1));
+    /** Whether the split of a lone partition stripes an account, if there is room. */
+    public boolean isDue(Wallets state, long handle) {
+        AccountView account = state.debited();
+        return state.view(handle, account)
+                && !account.isCustomer()
+                && !account.state().isClosed()
+                && !isDeclined(handle)
+                && !state.idOf(handle).contains(":");
+    }
+
+    /**
+     * Stripes accounts before a lone partition divides its rows. Only then does every partition inherit all their ids
+     * and the sums of their reversals.
+     */
+    public static void begin(Wallets state, TableSource source, Fork fork) {
+        if (fork.partitions() != 2 || !Formats.isReached(source, 5)) {
+            return;
+        }
+        Stripes all = state.stripes();
+        Moment divided = new Moment(fork.partition(), fork.sequence() + 1, 0);
+        for (long number = 1; number <= state.accountCount() && all.count() < COUNT_MAX; number++) {
+            long handle = state.handleAt(number);
+            if (all.isDue(state, handle)) {
+                Id128 name = state.nameOf(handle);
+                all.keep(new Stripe(name, handle, fork.first(), fork.partitions(), 1), handle);
+                state.decide(IdClaim.complete(name).row(divided));
+            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.accounts;
 
-import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -13,12 +12,9 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
-/**
- * Opens an account of a group with one partition, unless it exists, and has the first split stripe it. No later moment
- * would do: only then does every partition inherit all its ids and the sums of its reversals.
- */
+/** Opens an account of a group with one partition, unless it exists, and keeps the first split from striping it. */
 @Message(value = 0x0138, format = 5)
-public record OpenForStripes(OpenAccount opening) implements WalletCommand, AddsRows {
+public record OpenUnstriped(OpenAccount opening) implements WalletCommand, AddsRows {
     @Override
     public Growth growth(Wallets decided) {
         return opening.growth(decided);
@@ -35,26 +31,24 @@ public record OpenForStripes(OpenAccount opening) implements WalletCommand, Adds
         long handle = state.find(opening.tenant(), opening.accountId())
                 .map(account -> account.profile().handle())
                 .orElseGet(() -> state.nextHandle(opening.tenant(), opening.accountId()));
-        if (state.heritage().forks().generation() > 0 || !state.stripes().canPlan(handle)) {
+        if (state.stripes().isDeclined(handle)) {
             return plain;
         }
-        StripesPlanned planned = new StripesPlanned(this, handle);
+        StripesDeclined declined = new StripesDeclined(this, handle);
         if (plain instanceof Outcome.Logged<Wallets> logged) {
-            return new Outcome.Logged<>(List.of(planned, logged.events().get(0)));
+            return new Outcome.Logged<>(List.of(declined, logged.events().get(0)));
         }
         return plain instanceof Outcome.Answered<Wallets> same && same.answer() instanceof Answer.Accepted
-                ? Outcome.logged(planned)
+                ? Outcome.logged(declined)
                 : plain;
     }
 
-    /** The first split will stripe the account with {@code handle}, which exists or is opened by the next event. */
+    /** The first split passes over the account with {@code handle}, which exists or is opened by the next event. */
     @Message(value = 0x01B8, format = 5)
-    public record StripesPlanned(OpenForStripes cause, long handle) implements RecordEvent<Wallets> {
+    public record StripesDeclined(OpenUnstriped cause, long handle) implements RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
-            state.stripes().plan(handle);
-            state.decide(IdClaim.complete(Wallets.name(cause.opening.tenant(), cause.opening.accountId()))
-                    .row(moment));
+            state.stripes().decline(handle);
         }
 
         @Override
