@@ -47,7 +47,11 @@ public final class Settlement {
         for (Ledger ledger : ledgers) {
             Life life = node.up().orElseThrow().life(Lineage.index(ledger.partition()));
             Cut cut = life.partition().cut();
-            cut.forEach(Transit.ROWS, row -> settlement.add(ledger.partition(), row));
+            cut.forEach(Transit.ROWS, row -> {
+                if (row.checksumOf() == 0) {
+                    settlement.add(ledger.partition(), row);
+                }
+            });
             settlement.compare(cut, ledger);
             cut.parts().forEach(settlement::count);
             cut.release();

@@ -44,6 +44,10 @@ public final class PartitionedWallet {
     static final int PARTITIONS = 4;
 
     private final WalletFeature feature = new WalletFeature();
+
+    /** Every state follows its tables for ever, so one serves all deliveries of a partition. */
+    private final Map<LiveRun<Wallets>, Wallets> senders = new HashMap<>();
+
     private CalledGroup<Wallets> group;
     private int partitions;
     private int first = 1;
@@ -145,6 +149,7 @@ public final class PartitionedWallet {
         carryAll();
         has(call("GET /v1/audit/in-transit", Map.of()), "'total':0");
         has(call("GET /v1/audit/trial-balance", Map.of()), "'balanced':true", "'in_transit':'0.00'");
+        has(call("GET /v1/balances/sum", Map.of("prefix", "none")), "'sums':[]");
         for (LiveRun<Wallets> run : group.partitions()) {
             assertEquals(0, GroupPart.ROWS.in(run.tables().committed()).count());
             assertEquals(0, HoldClaim.ROWS.in(run.tables().committed()).count());
@@ -248,7 +253,11 @@ public final class PartitionedWallet {
         List<Command<Wallets>> steps = at(from).stepsFor(at(to));
         steps.forEach(step -> submit(to, step));
         boolean hasMessages = Mail.carry(
-                feature, committed(from), first + to - 1, note -> submit(from, note), message -> submit(to, message));
+                feature,
+                senders.computeIfAbsent(at(from), run -> committed(from)),
+                first + to - 1,
+                note -> submit(from, note),
+                message -> submit(to, message));
         return hasMessages || !steps.isEmpty();
     }
 

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.Direction;
@@ -22,17 +23,18 @@ import java.util.function.Consumer;
  *
  * @param cut the partition's position in the cut; the stretch that ends there also reads the clearing accounts
  * @param last the sequence at which the stretch ends
+ * @param hasChecksums whether it reads the {@link TransitChecksums} in place of the clearing accounts
  */
-record CrossingScan(int tenant, String prefix, Moment cut, long last)
+record CrossingScan(int tenant, String prefix, Moment cut, long last, boolean hasChecksums)
         implements Lookup<Wallets, CrossingScan.ScannedSides> {
-    private static final int EVENTS_MIN = 1_024;
+    private static final int EVENTS_MIN = 256;
     private static final int EVENTS_MAX = 8_192;
 
     /** A payer and a receiver, and whether each has the prefix. */
     record Parties(Id128 from, Id128 to, Currency money, boolean hasPayer, boolean hasReceiver) {}
 
     /** One side of a movement. As on a clearing account, a debit is positive and a credit negative. */
-    record PostedSide(Id128 id, Parties parties, BigInteger amount, long timeNanos) {}
+    record PostedSide(Id128 id, Parties parties, BigInteger amount, long weight, Moment moment) {}
 
     /**
      * The findings.
@@ -47,7 +49,9 @@ record CrossingScan(int tenant, String prefix, Moment cut, long last)
         if (now.sequence() < cut.sequence() || !Lineage.descends(now.partition(), cut.partition())) {
             return new Finding.Found<>(Statement.AHEAD);
         }
-        return last == cut.sequence() ? rewind(new PastTransit(tenant, state, now), found) : read(Map.of(), found);
+        return last == cut.sequence()
+                ? rewind(new PastTransit(tenant, state, now, hasChecksums ? cut.partition() : 0), found)
+                : read(Map.of(), found);
     }
 
     private Finding<Wallets> rewind(PastTransit transit, Consumer<ScannedSides> found) {
@@ -96,8 +100,8 @@ record CrossingScan(int tenant, String prefix, Moment cut, long last)
                         transfer.from().text().startsWith(prefix),
                         transfer.to().text().startsWith(prefix));
                 BigInteger amount = BigInteger.valueOf(moved.debits() ? transfer.amount() : -transfer.amount());
-                sides.add(new PostedSide(
-                        transfer.id().value(), parties, amount, logged.moment().timeNanos()));
+                sides.add(
+                        new PostedSide(transfer.id().value(), parties, amount, moved.weight(logged), logged.moment()));
             }
         }
         return sides;

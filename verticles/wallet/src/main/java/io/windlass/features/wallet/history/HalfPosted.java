@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.CrossingScan.Parties;
 import io.windlass.features.wallet.history.CrossingScan.PostedSide;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
@@ -9,18 +10,23 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * Finds the movements that a cut has on one side only. It reads all logs backwards from the cut, and pairs debits with
- * credits. The sides that stay single fall into three thirds of the time that it has read in every log:
+ * credits, until the newest sides that stay single add up to the {@link TransitChecksums} of the cut.
+ *
+ * <p>Without checksums it has to estimate. The single sides fall into three thirds of the time read in every log:
  *
  * <pre>
  *   oldest   their other sides may be older still
@@ -31,7 +37,7 @@ import java.util.stream.IntStream;
  * <p>It reads on until both conditions hold. Used for one request.
  */
 final class HalfPosted {
-    /** A debit and a credit of two movements may cancel out on the clearing accounts, so this much is always read. */
+    /** A debit and a credit of two movements may cancel out on the clearing accounts, so an estimate reads this. */
     private static final long NANOS_MIN = 1_000_000_000;
 
     private static final int STRETCHES_MAX = 2_000;
@@ -42,6 +48,7 @@ final class HalfPosted {
 
     private final PrefixSum sum;
     private final List<Moment> cut;
+    private final boolean hasChecksums;
     private final Map<List<Object>, PostedSide> singles = new HashMap<>();
     private final Map<Currency, BigInteger> transit = new HashMap<>();
     private final Map<Integer, Frontier> frontiers = new HashMap<>();
@@ -50,9 +57,13 @@ final class HalfPosted {
     /** The oldest place that has been read in the log of the partition at {@code index}. */
     private record Frontier(int index, long next, long sinceNanos) {}
 
-    HalfPosted(PrefixSum sum, List<Moment> cut) {
+    HalfPosted(PrefixSum sum, List<PrefixSum.Part> parts) {
         this.sum = sum;
-        this.cut = cut;
+        this.cut = parts.stream().map(PrefixSum.Part::moment).toList();
+        int generation = Lineage.generation(cut.get(0).partition());
+        this.hasChecksums = parts.stream()
+                .allMatch(part ->
+                        part.hasChecksums() && Lineage.generation(part.moment().partition()) == generation);
     }
 
     /** The debits less the credits of all parties for which they differ. */
@@ -64,7 +75,9 @@ final class HalfPosted {
     }
 
     private Step<Wallets, Answer> read(int index, long last) {
-        return Plan.read(Route.at(index), new CrossingScan(sum.tenant(), sum.prefix(), cut.get(index), last))
+        return Plan.read(
+                        Route.at(index),
+                        new CrossingScan(sum.tenant(), sum.prefix(), cut.get(index), last, hasChecksums))
                 .map(stretch -> {
                     stretches++;
                     stretch.transit().forEach((money, amount) -> transit.merge(money, amount, BigInteger::add));
@@ -75,35 +88,53 @@ final class HalfPosted {
     }
 
     private void pair(PostedSide side) {
-        List<Object> movement = List.of(side.id(), side.parties());
+        List<Object> movement = List.of(side.id(), side.parties(), side.weight());
         PostedSide other = singles.remove(movement);
         BigInteger rest = other == null ? side.amount() : side.amount().add(other.amount());
         if (rest.signum() != 0) {
-            singles.put(movement, new PostedSide(side.id(), side.parties(), rest, side.timeNanos()));
+            singles.put(movement, new PostedSide(side.id(), side.parties(), rest, side.weight(), side.moment()));
         }
     }
 
     private Step<Wallets, Map<Parties, BigInteger>> readOn() {
         Frontier nearest = Collections.max(frontiers.values(), Comparator.comparingLong(Frontier::sinceNanos));
-        long end = cut.stream().mapToLong(Moment::timeNanos).max().orElseThrow();
-        long span = end - nearest.sinceNanos;
-        boolean isLast = nearest.next == 0;
-        if (isLast || span >= NANOS_MIN) {
-            Map<Parties, BigInteger> open = singlesSince(nearest.sinceNanos + span / 3);
-            if (explainsTransit(open) && (isLast || open.equals(singlesSince(end - span / 3)))) {
-                return Plan.done(open);
-            }
+        Optional<Map<Parties, BigInteger>> open = hasChecksums ? matchChecksums() : estimate(nearest);
+        if (open.isPresent()) {
+            return Plan.done(open.get());
         }
-        return isLast || stretches > STRETCHES_MAX || singles.size() > SINGLES_MAX
+        return nearest.next == 0 || stretches > STRETCHES_MAX || singles.size() > SINGLES_MAX
                 ? Plan.refuse(TOO_FAR)
                 : read(nearest.index, nearest.next).then(() -> readOn());
+    }
+
+    private Optional<Map<Parties, BigInteger>> matchChecksums() {
+        Map<Currency, Long> rest = new HashMap<>();
+        transit.forEach((money, checksum) -> rest.put(money, checksum.longValue()));
+        List<PostedSide> newestFirst = new ArrayList<>(singles.values());
+        newestFirst.sort(Comparator.comparing(PostedSide::moment, StripedStatement.ORDER.reversed()));
+        Map<Parties, BigInteger> open = new HashMap<>();
+        for (PostedSide side : newestFirst) {
+            if (rest.getOrDefault(side.parties().money(), 0L) != 0) {
+                rest.merge(side.parties().money(), -side.amount().longValue() * side.weight(), Long::sum);
+                open.merge(side.parties(), side.amount(), BigInteger::add);
+            }
+        }
+        return rest.values().stream().allMatch(checksum -> checksum == 0) ? Optional.of(open) : Optional.empty();
+    }
+
+    private Optional<Map<Parties, BigInteger>> estimate(Frontier nearest) {
+        long end = cut.stream().mapToLong(Moment::timeNanos).max().orElseThrow();
+        long span = end - nearest.sinceNanos;
+        return Optional.of(singlesSince(nearest.sinceNanos + span / 3))
+                .filter(this::explainsTransit)
+                .filter(open -> nearest.next == 0 || (span >= NANOS_MIN && open.equals(singlesSince(end - span / 3))));
     }
 
     /** Adding up by parties also pairs a capture of format 2, whose sides have different ids. */
     private Map<Parties, BigInteger> singlesSince(long timeNanos) {
         Map<Parties, BigInteger> open = new HashMap<>();
         singles.values().stream()
-                .filter(side -> side.timeNanos() >= timeNanos)
+                .filter(side -> side.moment().timeNanos() >= timeNanos)
                 .forEach(side -> open.merge(side.parties(), side.amount(), BigInteger::add));
         open.values().removeIf(amount -> amount.signum() == 0);
         return open;

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.TransferNoted;
 import io.windlass.features.wallet.ledger.Transferred;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.legacy.CreditDecided;
 import io.windlass.features.wallet.legacy.TransferEnded;
@@ -19,6 +20,8 @@ import io.windlass.features.wallet.tcc.GroupHeard;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
+import io.windlass.kernel.channel.ChannelAddress;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.ArrayList;
@@ -61,6 +64,18 @@ record Movement(Transfer transfer, int leg, Direction sides) {
             return -transfer.amount();
         }
         return credits() && transfer.to().text().equals(accountId) ? transfer.amount() : 0;
+    }
+
+    /** Its weight in the {@link TransitChecksums}, given the event that has posted one side of it. */
+    long weight(LoggedEvents.Logged<Wallets> logged) {
+        int here = logged.moment().partition();
+        if (logged.event() instanceof TransferEnded ended) {
+            return TransitChecksums.sagaWeight(here, ended.partition());
+        }
+        return logged.event() instanceof CreditDecided credit
+                ? TransitChecksums.sagaWeight(
+                        ChannelAddress.partition(credit.cause().arrival().from()), here)
+                : TransitChecksums.weight(transfer.from().name(), transfer.to().name());
     }
 
     /** The account on the other side. */

@@ -37,12 +37,19 @@ final class PastTransit {
             "PartEnded");
 
     private final int tenant;
+    private final int checksumOf;
     private final Map<Currency, BigInteger> sums = new HashMap<>();
     private long lastEvent;
     private long nextEvent;
 
     /** Begins with the balances at {@code now}. */
     PastTransit(int tenant, Wallets state, Moment now) {
+        this(tenant, state, now, 0);
+    }
+
+    /** Rewinds the rows with this {@link Transit#checksumOf}. Only the lower 64 bits of a checksum count. */
+    PastTransit(int tenant, Wallets state, Moment now, int checksumOf) {
+        this.checksumOf = checksumOf;
         this.tenant = tenant;
         add(state, Lineage.GENERATIONS_MAX, Transit::balance);
         // Without an account with another partition, no event has booked anything there.
@@ -52,6 +59,7 @@ final class PastTransit {
     /** Goes on where an earlier step has stopped. */
     PastTransit(int tenant, Progress progress) {
         this.tenant = tenant;
+        this.checksumOf = 0;
         this.lastEvent = progress.lastEvent;
         this.nextEvent = progress.nextEvent;
         sums.putAll(progress.sums);
@@ -94,10 +102,15 @@ final class PastTransit {
         }
         nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
-        return state ->
-                RowNotFetchedException.readEach(bookings, logged -> Movement.posted(logged.event(), state)).stream()
-                        .flatMap(List::stream)
-                        .forEach(moved -> undo(moved, state));
+        return state -> {
+            List<List<Movement>> posted =
+                    RowNotFetchedException.readEach(bookings, logged -> Movement.posted(logged.event(), state));
+            for (int i = 0; i < posted.size(); i++) {
+                for (Movement moved : posted.get(i)) {
+                    undo(moved, checksumOf == 0 ? 1 : moved.weight(bookings.get(i)), state);
+                }
+            }
+        };
     }
 
     /** Goes back to the first checkpoint from {@code sequence} on, or to the end of the partition that has logged it.
@@ -125,17 +138,19 @@ final class PastTransit {
     private void add(Wallets state, int generation, Function<Transit, BigInteger> balance) {
         List<Transit> rows = new ArrayList<>();
         state.crossings().forEachTransit(rows::add);
-        rows.removeIf(row -> row.tenant() != tenant || Lineage.generation(row.partition()) > generation);
+        rows.removeIf(row -> row.tenant() != tenant
+                || row.checksumOf() != checksumOf
+                || (checksumOf == 0 && Lineage.generation(row.partition()) > generation));
         RowNotFetchedException.readEach(
                 rows, row -> sums.merge(state.currency(row.currency()), balance.apply(row), BigInteger::add));
     }
 
-    private void undo(Movement moved, Wallets state) {
+    private void undo(Movement moved, long weight, Wallets state) {
         Transfer transfer = moved.transfer();
         if (transfer.tenant() == tenant && moved.sides() != Direction.BOTH) {
             sums.merge(
                     state.currency(transfer.currency()),
-                    BigInteger.valueOf(moved.debits() ? -transfer.amount() : transfer.amount()),
+                    BigInteger.valueOf(weight * (moved.debits() ? -transfer.amount() : transfer.amount())),
                     BigInteger::add);
         }
     }

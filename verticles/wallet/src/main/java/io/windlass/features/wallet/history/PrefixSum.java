@@ -13,6 +13,7 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -39,7 +40,15 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
             @Described.ZeroAmount String incoming,
             @Described.Amount String available) {}
 
-    record Part(Moment moment, Map<Currency, Totals> sums) {}
+    record Part(
+            Moment moment,
+            Map<Currency, Totals> sums,
+            @Since(5) boolean hasChecksums) {
+        static Part empty(Wallets state, Moment moment) {
+            return new Part(
+                    moment, new HashMap<>(), state.crossings().checksums().areWhole(moment.partition()));
+        }
+    }
 
     record Totals(long accounts, BigInteger posted, BigInteger held, BigInteger incoming, BigInteger available) {
         Totals plus(Totals other) {
@@ -89,9 +98,7 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
     Plan<Wallets> plan(boolean pairsSides) {
         return partitions -> Plan.readAll(partitions, this)
                 .then(parts -> pairsSides && partitions > 1
-                        ? new HalfPosted(this, parts.stream().map(Part::moment).toList())
-                                .find()
-                                .map(open -> answer(parts, open))
+                        ? new HalfPosted(this, parts).find().map(open -> answer(parts, open))
                         : Plan.done(answer(parts, Map.of())));
     }
 
@@ -114,14 +121,14 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
 
         if (cut.isEmpty()) {
-            return walk(state, prefix, new Part(now, new HashMap<>()), own);
+            return walk(state, prefix, Part.empty(state, now), own);
         }
         return cut.get()
                 .refusal(state, now)
                 .<Finding<Wallets>>map(Finding.Found::new)
                 .orElseGet(() -> new Finding.Traced<>(log -> {
                     Moment then = log.moment(cut.get().sequence(log));
-                    return rows -> walk(rows, prefix, new Part(then, new HashMap<>()), own);
+                    return rows -> walk(rows, prefix, Part.empty(rows, then), own);
                 }));
     }
 

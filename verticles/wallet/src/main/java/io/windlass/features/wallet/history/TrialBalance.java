@@ -136,7 +136,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             }
         });
         cut.forEach(Transit.ROWS, row -> {
-            if (row.tenant() == tenant) {
+            if (row.tenant() == tenant && row.checksumOf() == 0) {
                 part.addTransit(currencies.get(row.currency()), row.balance());
             }
         });

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.holds;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.PostingEvent;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Share;
@@ -28,7 +29,8 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to)
         int coordinator = ChannelAddress.partition(cause.arrival().from());
         state.channels().receive(cause.arrival());
         state.post(to, moment.sequence());
-        state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid(), moment);
+        long weight = TransitChecksums.weight(cause.id().account(), rest.account());
+        state.crossings().book(coordinator, cause.tenant(), rest.currency(), -cause.paid(), weight, moment);
         TccGroups.of(state).expect(cause.id(), rest);
     }
 

@@ -5,6 +5,7 @@ import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Heritage;
 import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -161,7 +162,8 @@ public final class Holds {
         }
         OpenGroup.Id id = hold.id().group();
         Hold.Terms terms = hold.terms();
-        wallets.crossings().book(hold.partition(), terms.tenant(), terms.currency(), paid, moment);
+        long weight = TransitChecksums.weight(id.account(), Wallets.name(terms.tenant(), terms.to()));
+        wallets.crossings().book(hold.partition(), terms.tenant(), terms.currency(), paid, weight, moment);
         wallets.channels()
                 .send(
                         moment,

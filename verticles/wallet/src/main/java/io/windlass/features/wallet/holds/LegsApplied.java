@@ -88,7 +88,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
         postings.forEach(posting -> state.post(posting, moment.sequence()));
         for (Share share : shares) {
             if (share.other() != Leg.HERE) {
-                state.crossings().book(share.other(), tenant, share.currency(), -share.amount(), moment);
+                share.book(state, share.other(), tenant, moment);
             }
         }
         for (HoldChange change : holds) {

@@ -34,9 +34,11 @@ public final class Crossings {
     private final Rows<Transit> transits;
     private final Channels channels;
     private final Checkpoints checkpoints;
+    private final TransitChecksums checksums;
 
     Crossings(TableSource source, Checkpoints checkpoints) {
         this.checkpoints = checkpoints;
+        this.checksums = new TransitChecksums(source, checkpoints);
         this.transits = source.rows(Transit.ROWS);
         this.channels = CHANNELS.in(source);
         this.runs = new RunPeers(source, RUNS);
@@ -47,11 +49,15 @@ public final class Crossings {
         return runs;
     }
 
+    public TransitChecksums checksums() {
+        return checksums;
+    }
+
     Channels channels() {
         return channels;
     }
 
-    /** Reads every account with another partition. Committed rows only. */
+    /** Reads every account with another partition, and every checksum. Committed rows only. */
     public void forEachTransit(Consumer<Transit> reader) {
         long[] words = new long[Transit.ROWS.words()];
         for (int row = 0; row < transits.count(); row++) {
@@ -62,12 +68,22 @@ public final class Crossings {
         }
     }
 
-    /** Books what is owed to another partition, or by it if the amount is negative. */
+    /** Books what a Saga owes to another partition, or has got from it if the amount is negative. */
     public void book(int partition, Transfer transfer, long amount, Moment moment) {
         book(partition, transfer.tenant(), transfer.currency(), amount, moment);
     }
 
     public void book(int partition, int tenant, int currency, long amount, Moment moment) {
+        int here = moment.partition();
+        long weight = amount > 0
+                ? TransitChecksums.sagaWeight(here, partition)
+                : TransitChecksums.sagaWeight(partition, here);
+        book(partition, tenant, currency, amount, weight, moment);
+    }
+
+    /** Books a side of any movement, with its {@link TransitChecksums#weight}. */
+    public void book(int partition, int tenant, int currency, long amount, long weight, Moment moment) {
+        checksums.add(tenant, currency, amount * weight, moment);
         Transit empty = Transit.empty(partition, tenant, currency);
         Key key = empty.key();
         Transit before = transits.find(key).orElse(empty);

@@ -24,6 +24,11 @@ public record Transit(int partition, int tenant, int currency, long high, long l
         return new Transit(partition, tenant, currency, 0, 0);
     }
 
+    /** The partition whose {@link TransitChecksums} this row belongs to; 0 for a clearing account. */
+    public int checksumOf() {
+        return Math.max(0, partition - TransitChecksums.OFFSET);
+    }
+
     Key key() {
         return new Key(partition, subject(), 0, 0);
     }

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -57,7 +58,11 @@ public record DestinationStepped(
         }
         state.post(account.get(), moment.sequence());
         if (demand != Demand.TRY) {
-            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount(), moment);
+            if (demand == Demand.CREDIT) {
+                state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount(), moment);
+            } else {
+                Share.taken(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
+            }
             if (voucher.hasNote()) {
                 state.reversals().take(voucher.transfer());
             }

@@ -11,6 +11,7 @@ import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.Share;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.record.Message;
@@ -127,10 +128,11 @@ public record SourceStepped(
         if (code != 0 && voucher.hasNote()) {
             state.reversals().keep(voucher.transfer());
         }
-        if (code == 0 && kind != Kind.FINISHED) {
+        if (code == 0 && kind == Kind.SETTLED) {
             state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount(), moment);
         }
         if (kind == Kind.DECIDED) {
+            Share.given(0, voucher.transfer(), link.other()).book(state, link.other(), voucher.tenant(), moment);
             RunTransfers.of(state).decide(source, this, moment);
             return;
         }

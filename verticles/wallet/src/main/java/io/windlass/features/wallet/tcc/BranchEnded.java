@@ -48,7 +48,7 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
         }
         for (Share share : shares) {
             int other = share.other() == Leg.HERE ? coordinator : share.other();
-            state.crossings().book(other, cause.tenant(), share.currency(), -share.amount(), moment);
+            share.book(state, other, cause.tenant(), moment);
         }
         OpenGroup.Step step = OpenGroup.Step.of(OpenGroup.Kind.CONFIRMED, moment);
         long balance = postings.get(postings.size() - 1).posted();

@@ -38,7 +38,7 @@ public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> share
         int tenant = wanted.first().tenant();
         for (Share share : shares) {
             if (share.other() != Leg.HERE) {
-                state.crossings().book(share.other(), tenant, share.currency(), -share.amount(), moment);
+                share.book(state, share.other(), tenant, moment);
             }
         }
         wanted.others().forEach(other -> BranchEnded.order(state, moment, decided, other, true));

@@ -6,8 +6,10 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.Transfer;
+import io.windlass.features.wallet.ledger.TransitChecksums;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +87,13 @@ public record Share(
             all.set(0, all.get(0).with(all.get(0).note.within(group)));
         }
         return List.copyOf(all);
+    }
+
+    /** Books this side on the clearing account with {@code partition}. */
+    public void book(Wallets state, int partition, int tenant, Moment moment) {
+        Id128 second = Wallets.name(tenant, counterparty);
+        long weight = gives() ? TransitChecksums.weight(account, second) : TransitChecksums.weight(second, account);
+        state.crossings().book(partition, tenant, currency, -amount, weight, moment);
     }
 
     /** Records the reversals that {@code shares} pay, or undoes that. */

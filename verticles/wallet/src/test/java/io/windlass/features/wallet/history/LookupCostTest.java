@@ -83,8 +83,6 @@ class LookupCostTest {
 
     private void sample(String id) {
         wallet.carryAll();
-        // A sum reads the last second before its cut.
-        wallet.pass(Duration.ofSeconds(2));
         wallet.transfer(id, PAYER, PAYEE, "0.03", "reference", id);
         wallet.carry(1, 2);
         List<String> cut = List.of(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
+import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,14 +110,54 @@ class PrefixSumTest {
     void aCreditCountsForItsPayerThoughItsAnswerIsLongOverdue() {
         wallet.transfer("t", users.get(0), shops.get(1), "7.00");
         wallet.carry(1, 2);
+        letShopsTrade();
+
+        has(sum("user-"), "'posted':'393.00','held':'0.00','incoming':'0.00','available':'393.00'");
+        has(sum("shop-"), "'posted':'407.00'");
+    }
+
+    @Test
+    void stuckMovementsCountThoughTheyCancelOutOnTheClearingAccounts() {
+        wallet.hold("h", shops.get(1), shops.get(0), "7.00");
+        wallet.carryAll();
+        wallet.transfer("t", users.get(0), users.get(1), "7.00");
+        wallet.carry(1, 2);
+        wallet.onHold("capture", "h", shops.get(1), "c");
+        letShopsTrade();
+        wallet.carryAll(1);
+
+        has(sum("user-"), "'posted':'400.00'");
+        has(sum("shop-"), "'posted':'400.00'");
+    }
+
+    @Seeds(1)
+    void positionsOfDifferentMomentsMakeACutWithTheSameSum(long seed) {
+        Random random = new Random(seed);
+        List<String[]> cuts = new ArrayList<>();
+        IntStream.rangeClosed(1, 4).forEach(i -> wallet.submit(i, new ArchivalCommand.BeginCheckpoints()));
+        for (int step = 0; step < 300; step++) {
+            List<String> ids = new ArrayList<>(random.nextBoolean() ? users : shops);
+            Collections.shuffle(ids, random);
+            pay(step, ids);
+            wallet.carryAll(1 + random.nextInt(4));
+            if (step % 15 == 0) {
+                cuts.add(sum("user-").replaceAll(".*\"cut\":\"([^\"]+).*", "$1").split(",", -1));
+            }
+        }
+        for (int i = 0; i < 20; i++) {
+            List<String> cut = IntStream.range(0, 4)
+                    .mapToObj(index -> cuts.get(random.nextInt(cuts.size()))[index])
+                    .toList();
+            has(sum("user-", "cut", String.join(",", cut)), "'posted':'400.00'");
+        }
+    }
+
+    private void letShopsTrade() {
         for (int i = 0; i < 2_000; i++) {
             wallet.transfer("s" + i, shops.get(1 + i % 2), shops.get(2 - i % 2), "1.00");
             wallet.carry(2, 3);
             wallet.carry(3, 2);
             wallet.pass(Duration.ofMillis(10));
         }
-
-        has(sum("user-"), "'posted':'393.00','held':'0.00','incoming':'0.00','available':'393.00'");
-        has(sum("shop-"), "'posted':'407.00'");
     }
 }
