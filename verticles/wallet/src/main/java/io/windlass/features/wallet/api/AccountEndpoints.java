@@ -87,7 +87,10 @@ final class AccountEndpoints {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
         boolean affine = request.find(WalletFields.AFFINITY).orElse(false);
         if (accountId.contains(":") && !affine) {
-            return invalid(WalletFields.AFFINITY, "an id with ':' needs \"affinity\": true");
+            return invalid(
+                    WalletFields.AFFINITY,
+                    "an id with ':' needs \"affinity\": true, and shares its partition with all ids that have the"
+                            + " same text before their first ':'. Ids like users.17:main spread");
         }
         Optional<Currency> currency = Catalog.currency(request);
         if (currency.isEmpty()) {
