@@ -2,7 +2,7 @@ package io.windlass.kernel.channel;
 
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.RowCursor;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -11,11 +11,13 @@ import java.util.function.Consumer;
 /** The partitions that a feature exchanges runs with, as decided or as committed. */
 public final class RunPeers {
     private final Rows<RunPeer> peers;
+    private final RowCursor cursor;
 
     /** The rows of a {@link #table} in {@code source}. */
     @SuppressWarnings("unchecked")
     public RunPeers(TableSource source, RowType<?> table) {
         this.peers = source.rows((RowType<RunPeer>) table);
+        this.cursor = new RowCursor(table);
     }
 
     /** The table of the feature with this name. */
@@ -25,19 +27,19 @@ public final class RunPeers {
 
     /** The sequence of the newest event with a step for {@code partition}; 0 for none. */
     public long sent(int partition) {
-        return peers.word(Key.of(partition), RunPeer.SENT, 0);
+        return word(partition, RunPeer.SENT);
     }
 
     /** The sequence of the newest step that was taken from {@code partition}; 0 for none. */
     public long received(int partition) {
-        return peers.word(Key.of(partition), RunPeer.RECEIVED, 0);
+        return word(partition, RunPeer.RECEIVED);
     }
 
     /**
      * Whether so many commands wait for {@code partition} that rules should refuse further ones.
      */
     public boolean isFull(int partition) {
-        return peers.word(Key.of(partition), RunPeer.OPEN, 0) >= Channels.OPEN_MAX;
+        return word(partition, RunPeer.OPEN) >= Channels.OPEN_MAX;
     }
 
     /**
@@ -55,7 +57,7 @@ public final class RunPeers {
 
     /** The same for an encoded event: the sequences that it sends and takes, or 0, and its change of open commands. */
     public void record(int partition, long sent, long received, int opened) {
-        if (!peers.contains(Key.of(partition))) {
+        if (!peers.seek(partition, cursor)) {
             peers.add(new RunPeer(partition, sent, received, opened));
             return;
         }
@@ -77,5 +79,9 @@ public final class RunPeers {
     /** Reads every peer. Committed rows only. */
     void forEach(Consumer<RunPeer> reader) {
         peers.forEach(reader);
+    }
+
+    private long word(int partition, int index) {
+        return peers.seek(partition, cursor) ? cursor.word(index) : 0;
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.kernel.record;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.record.words.RowPlace;
@@ -190,6 +191,9 @@ public final class RecordTable<K, R> implements RowType<long[]> {
 
     /** The key of a row in the table. */
     public Key key(K value) {
+        if (value instanceof Id128 id && !isHashed) {
+            return Key.of(id);
+        }
         long[] parts = new long[KEY_WORDS_MAX];
         if (isHashed) {
             Sink sink = new Sink(64);

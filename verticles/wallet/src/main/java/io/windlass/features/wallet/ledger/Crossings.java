@@ -8,7 +8,6 @@ import io.windlass.kernel.channel.Channels;
 import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -33,11 +32,11 @@ public final class Crossings {
     private final RunPeers runs;
     private final Rows<Transit> transits;
     private final Channels channels;
-    private final Checkpoints checkpoints;
+    private final TransitBookings bookings;
     private final TransitChecksums checksums;
 
     Crossings(TableSource source, Checkpoints checkpoints) {
-        this.checkpoints = checkpoints;
+        this.bookings = new TransitBookings(source, checkpoints);
         this.checksums = new TransitChecksums(source, checkpoints);
         this.transits = source.rows(Transit.ROWS);
         this.channels = CHANNELS.in(source);
@@ -84,11 +83,7 @@ public final class Crossings {
     /** Books a side of any movement, with its {@link TransitChecksums#weight}. */
     public void book(int partition, int tenant, int currency, long amount, long weight, Moment moment) {
         checksums.add(tenant, currency, amount * weight, moment);
-        Transit empty = Transit.empty(partition, tenant, currency);
-        Key key = empty.key();
-        Transit before = transits.find(key).orElse(empty);
-        checkpoints.keepTransit(key, before, moment.sequence());
-        transits.put(before.plus(amount));
+        bookings.add(partition, tenant, currency, amount, moment.sequence());
     }
 
     /**

@@ -19,6 +19,8 @@ import java.math.BigInteger;
  */
 public record Transit(int partition, int tenant, int currency, long high, long low) {
     public static final RowType<Transit> ROWS = new Layout();
+    static final int HIGH = 2;
+    static final int LOW = 3;
 
     static Transit empty(int partition, int tenant, int currency) {
         return new Transit(partition, tenant, currency, 0, 0);
@@ -30,10 +32,10 @@ public record Transit(int partition, int tenant, int currency, long high, long l
     }
 
     Key key() {
-        return new Key(partition, subject(), 0, 0);
+        return new Key(partition, subject(tenant, currency), 0, 0);
     }
 
-    private long subject() {
+    static long subject(int tenant, int currency) {
         return Integer.toUnsignedLong(tenant) << 32 | currency;
     }
 
@@ -68,15 +70,16 @@ public record Transit(int partition, int tenant, int currency, long high, long l
         @Override
         public void write(Transit row, long[] words, int at) {
             words[at] = row.partition;
-            words[at + 1] = row.subject();
-            words[at + 2] = row.high;
-            words[at + 3] = row.low;
+            words[at + 1] = subject(row.tenant, row.currency);
+            words[at + HIGH] = row.high;
+            words[at + LOW] = row.low;
         }
 
         @Override
         public Transit read(long[] words, int at) {
             long subject = words[at + 1];
-            return new Transit((int) words[at], (int) (subject >>> 32), (int) subject, words[at + 2], words[at + 3]);
+            return new Transit(
+                    (int) words[at], (int) (subject >>> 32), (int) subject, words[at + HIGH], words[at + LOW]);
         }
     }
 }

@@ -22,12 +22,15 @@ public final class TransitChecksums {
 
     private final TableSource source;
     private final Rows<Transit> rows;
-    private final Checkpoints checkpoints;
+    private final TransitBookings bookings;
+
+    /** The key of the beginning that was asked for last. */
+    private Key begun = Key.of(0);
 
     TransitChecksums(TableSource source, Checkpoints checkpoints) {
         this.source = source;
         this.rows = source.rows(Transit.ROWS);
-        this.checkpoints = checkpoints;
+        this.bookings = new TransitBookings(source, checkpoints);
     }
 
     /** The weight of any movement but a Saga. */
@@ -42,7 +45,7 @@ public final class TransitChecksums {
 
     /** Whether they cover all bookings of this partition, or of an ancestor. */
     public boolean areWhole(int partition) {
-        return rows.count() == 0 || rows.contains(beginning(partition).key());
+        return rows.count() == 0 || hasBegun(partition);
     }
 
     /** Called while the partition has booked nothing. */
@@ -57,13 +60,16 @@ public final class TransitChecksums {
         if (rows.count() == 0) {
             begin(moment.partition());
         }
-        if (rows.contains(beginning(moment.partition()).key())) {
-            Transit empty = Transit.empty(OFFSET + moment.partition(), tenant, currency);
-            Key key = empty.key();
-            Transit before = rows.find(key).orElse(empty);
-            checkpoints.keepTransit(key, before, moment.sequence());
-            rows.put(new Transit(empty.partition(), tenant, currency, 0, before.low() + weighted));
+        if (hasBegun(moment.partition())) {
+            bookings.add(OFFSET + moment.partition(), tenant, currency, weighted, moment.sequence());
         }
+    }
+
+    private boolean hasBegun(int partition) {
+        if (begun.first() != OFFSET + partition) {
+            begun = beginning(partition).key();
+        }
+        return rows.contains(begun);
     }
 
     private static Transit beginning(int partition) {

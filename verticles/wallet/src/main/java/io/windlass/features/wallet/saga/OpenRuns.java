@@ -52,6 +52,7 @@ public final class OpenRuns {
     private final Rows<long[]> runs;
     private final Rows<long[]> pages;
     private final long[] emptyPage = new long[PAGES.words()];
+    private final RowCursor ends = new RowCursor(RUNS);
     private final Sink entry = new Sink(0);
     private final PageReader reader = new PageReader();
 
@@ -73,7 +74,7 @@ public final class OpenRuns {
 
     /** Appends a Saga to the run for {@code partition}; its bytes are a range of {@code bytes}. */
     public void add(Id128 source, Id128 id, int partition, Moment moment, byte[] bytes, int from, int to) {
-        if (!runs.contains(Key.of(partition))) {
+        if (!runs.seek(partition, ends)) {
             addRun(partition);
         }
         entry.clear();
@@ -151,8 +152,8 @@ public final class OpenRuns {
 
     /** The position of the {@link #first} Saga, or 0. */
     private long head(int partition, long sequence) {
-        long head = runs.word(Key.of(partition), HEAD, 0);
-        return head != 0 && head < runs.word(partition, TAIL) && word(head) == sequence ? head : 0;
+        boolean isOpen = runs.seek(partition, ends) && ends.word(HEAD) < ends.word(TAIL);
+        return isOpen && word(ends.word(HEAD)) == sequence ? ends.word(HEAD) : 0;
     }
 
     /** The sequence at which an open Saga has taken this id, or 0. */
