@@ -24,8 +24,10 @@ import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.accounts.OpenUnstriped;
+import io.windlass.features.wallet.accounts.PrefixCommand;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.SpreadPrefix;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.VersionGaps;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -80,6 +82,11 @@ final class ContractScripts {
                     .submit(new OpenUnstriped(
                             new OpenAccount(0, "till", dollar, AccountKind.EXTERNAL, 0, Metadata.NONE)));
             called.live().submit(new VersionGaps.SkipVersions(1));
+            called.live().submit(new PrefixCommand.ReservePrefix(0, "users:"));
+            called.live().submit(new PrefixCommand.SharePrefix(new SpreadPrefix(Wallets.name(0, "users:"), 0, 1, 1)));
+            called.live()
+                    .submit(new PrefixCommand.OpenSpread(
+                            new OpenAccount(0, "users:1", dollar, AccountKind.CUSTOMER, 0, Metadata.NONE)));
             called.live().submit(new StripingCommand.LockStripe(Wallets.name(0, "a"), 1, true));
             return run;
         }

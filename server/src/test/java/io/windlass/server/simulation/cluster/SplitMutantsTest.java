@@ -60,7 +60,7 @@ class SplitMutantsTest {
                     "a hold stays with the wrong child",
                     new SourceMutant(
                             HOLDS,
-                            "int payer = fork.partitionOf(terms.tenant(), terms.from());",
+                            "int payer = fork.partitionOf(terms.tenant(), from);",
                             "int payer = here - fork.index() % 2;"),
                     "other holds"),
             new Planted(

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
@@ -37,6 +38,9 @@ public final class Kinds {
     public static Object absent(RecordComponent added) {
         if (added.getType() == Optional.class) {
             return Optional.empty();
+        }
+        if (added.getType() == Set.class) {
+            return Set.of();
         }
         return added.getType() == List.class
                 ? List.of()

@@ -1,7 +1,7 @@
 package io.windlass.features.wallet;
 
 import io.windlass.features.wallet.history.EventPage;
-import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
@@ -24,7 +24,8 @@ import java.util.Optional;
  *
  * @param mayWait whether all nodes know {@link IsOperatorAccount}
  */
-record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read, boolean mayWait) implements Plan<Wallets> {
+record CustomerRead(int tenant, String user, Route route, Verb.Asking<Wallets> read, boolean mayWait)
+        implements Plan<Wallets> {
     private static final int WAITING_FORMAT = 5;
 
     /** Guards those of {@code endpoints} that {@code rules} open to end users. */
@@ -42,15 +43,19 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read, boolean 
             Optional<String> user = request.principal().user();
             return user.isEmpty()
                     ? plain
-                    : plain.then(read -> Read.good(
-                            new CustomerRead(request.tenant(), user.get(), read, request.writes(WAITING_FORMAT))));
+                    : plain.then(read -> Read.good(new CustomerRead(
+                            request.tenant(),
+                            user.get(),
+                            Catalog.of(request).route(request.tenant(), user.get()),
+                            read,
+                            request.writes(WAITING_FORMAT))));
         });
     }
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
         return Plan.<Wallets>ask(
-                        Route.of(tenant, user),
+                        route,
                         (committed, now) -> new Finding.Found<>(
                                 committed
                                                 .find(tenant, user)
@@ -58,7 +63,7 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read, boolean 
                                                         account.profile().kind() == AccountKind.CUSTOMER)
                                                 .isPresent()
                                         ? OK
-                                        : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)))
+                                        : committed.prefixes.absence(tenant, user, now)))
                 .then(found -> read.begin(partitions), refusal -> withoutAccount(refusal, partitions));
     }
 
@@ -67,7 +72,7 @@ record CustomerRead(int tenant, String user, Verb.Asking<Wallets> read, boolean 
         if (!mayWait || !(refusal instanceof Rejected) || !(read instanceof EventPage events)) {
             return Plan.refuse(refusal);
         }
-        return Plan.read(Route.of(tenant, user), new IsOperatorAccount(tenant, user))
+        return Plan.read(route, new IsOperatorAccount(tenant, user))
                 .then(isOfOperator -> isOfOperator ? Plan.refuse(refusal) : events.waiting(partitions));
     }
 

@@ -12,6 +12,7 @@ import io.windlass.features.wallet.ledger.Checkpoints;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Heritage;
 import io.windlass.features.wallet.ledger.Reversal;
+import io.windlass.features.wallet.ledger.SpreadPrefix;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.VersionGaps;
@@ -51,7 +52,7 @@ final class WalletDivision {
                     DeferredTry.ROWS,
                     Closing.ROWS,
                     StripeLock.ROWS)
-            .copied(OpenRuns.RUNS)
+            .copied(OpenRuns.RUNS, SpreadPrefix.ROWS)
             .cleared(Crossings.RUNS)
             .copied(Wallets.LISTS, Checkpoints.HEADS, Reversal.GIVEN, Reversal.TAKEN, VersionGaps.ROWS)
             .kept(Branch.ROWS, WalletDivision::hasReceiver)

@@ -6,6 +6,8 @@ import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
 import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.accounts.OpenUnstriped;
+import io.windlass.features.wallet.accounts.PrefixCommand;
+import io.windlass.features.wallet.accounts.PrefixEvent;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
@@ -85,6 +87,7 @@ import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -117,6 +120,7 @@ public final class WalletFeature
                             StripingCommand.class,
                             Transfer.class,
                             CurrencyCommand.class,
+                            PrefixCommand.class,
                             TransferAcross.class,
                             CreditTransfer.class,
                             EndTransfer.class,
@@ -155,6 +159,7 @@ public final class WalletFeature
                             OpenUnstriped.StripesDeclined.class,
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
+                            PrefixEvent.class,
                             HoldGroupWithdrawn.class,
                             VersionGaps.VersionsSkipped.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
@@ -319,23 +324,30 @@ public final class WalletFeature
         return Catalog.of(committed);
     }
 
-    /** Changes of currencies only: channels bring the stripes. */
+    /** Changes of currencies and prefixes: channels bring the stripes. */
     @Override
     public List<Command<Wallets>> sharedChanges(Wallets committed, long number) {
         long after = Catalog.currencyChanges(number);
-        List<Command<Wallets>> changes = new ArrayList<>();
+        Map<Long, Command<Wallets>> changes = new TreeMap<>();
         Registry registry = committed.registry();
         if (after == 0 && registry.edition() > 0) {
-            changes.add(new CurrencyCommand.AdoptEdition(registry.edition()));
+            changes.put(0L, new CurrencyCommand.AdoptEdition(registry.edition()));
         }
         for (Currency row : committed.allCurrencies()) {
             // A currency without an ISO number is custom and has its own registry change.
             if (row.change() > after && row.numeric() == 0) {
-                changes.add(new CurrencyCommand.RegisterCurrency(
-                        row.change(), row.scale(), row.code(), committed.nameOf(row)));
+                changes.put(
+                        row.change(),
+                        new CurrencyCommand.RegisterCurrency(
+                                row.change(), row.scale(), row.code(), committed.nameOf(row)));
             }
         }
-        return changes;
+        committed
+                .prefixes
+                .all()
+                .filter(row -> row.change() > after)
+                .forEach(row -> changes.put(row.change(), new PrefixCommand.SharePrefix(row)));
+        return List.copyOf(changes.values());
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.TryBranch;
 import io.windlass.kernel.channel.ChannelCommand;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.WaitingFeature;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
@@ -38,6 +39,9 @@ interface WalletWaits extends WaitingFeature<Wallets> {
     /** The try of another partition may be deferred, and the payment of a client may be listed. */
     @Override
     default Outcome<Wallets> decide(Command<Wallets> command, Wallets decided, Moment moment) {
+        if (!decided.prefixes.isEmpty() && new StaleRoutes(decided.prefixes, moment.partition()).has(command)) {
+            return Outcome.answered(SharedTable.STALE);
+        }
         Outcome<Wallets> outcome = command.decide(decided, moment);
         return command instanceof TryBranch || command instanceof TryPart
                 ? DeferredTry.instead(outcome, decided, moment)

@@ -216,6 +216,9 @@ public final class PartitionedWallet {
     private Answer submit(Verb.Intent<Wallets> wanted) {
         Verb.Intent<Wallets> intent = wanted.in(partitions, first);
         int partition = 1 + intent.route().partition(partitions).orElseThrow();
+        if (intent.route().isShared()) {
+            return share(intent.command());
+        }
         boolean isOfAccount = intent.command() instanceof OpenAccount
                 || intent.command() instanceof OpenUnstriped
                 || intent.command() instanceof AccountCommand;
@@ -232,6 +235,17 @@ public final class PartitionedWallet {
             }
             return answer;
         });
+    }
+
+    private Answer share(Command<Wallets> change) {
+        Answer answer = submit(1, change);
+        for (int partition = 2; partition <= partitions; partition++) {
+            for (Command<Wallets> missing :
+                    feature.sharedChanges(committed(1), at(partition).shared().number())) {
+                submit(partition, missing);
+            }
+        }
+        return answer;
     }
 
     /** Decides and commits a command; the clocks of all partitions go on together. */
@@ -331,6 +345,10 @@ public final class PartitionedWallet {
     /** From now on the edge learns of no new striped account. */
     public void stopLearning() {
         oldCatalog = Optional.of(at(1).shared());
+    }
+
+    void useCatalog(SharedTable catalog) {
+        oldCatalog = Optional.of(catalog);
     }
 
     /** The edge knows all striped accounts again. */

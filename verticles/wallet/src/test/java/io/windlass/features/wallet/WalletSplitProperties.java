@@ -127,7 +127,7 @@ class WalletSplitProperties {
         return wallet.call(call.endpoint(), call.fields()).replaceAll("next_cursor\":\"[^\"]+", "");
     }
 
-    private static String funds(PartitionedWallet wallet, String id) {
+    static String funds(PartitionedWallet wallet, String id) {
         Map<String, Object> account = members(wallet.answer(ACCOUNT, Map.of("account_id", id)));
         return Stream.of("posted", "held", "incoming")
                 .map(account::get)

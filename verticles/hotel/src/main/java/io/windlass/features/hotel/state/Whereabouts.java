@@ -1,6 +1,7 @@
 package io.windlass.features.hotel.state;
 
 import io.windlass.features.payment.orders.PaymentOrder;
+import io.windlass.features.wallet.orders.AccountPlaces;
 import io.windlass.features.wallet.orders.TransferOrder;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Forks;
@@ -12,9 +13,11 @@ import io.windlass.kernel.table.TableSource;
  */
 public final class Whereabouts {
     private final Forks forks;
+    private final AccountPlaces accounts;
 
     Whereabouts(TableSource source) {
         this.forks = new Forks(source);
+        this.accounts = new AccountPlaces(source);
     }
 
     /** The partition of a tenant's payments, which has been {@code stored}. */
@@ -24,9 +27,7 @@ public final class Whereabouts {
 
     /** The partition of an account; for a card, that of payments. */
     public int of(int tenant, TransferOrder.Party stored) {
-        return stored.accountId().isEmpty()
-                ? ofPayments(tenant, stored.partition())
-                : forks.follow(stored.partition(), tenant, stored.accountId());
+        return stored.accountId().isEmpty() ? ofPayments(tenant, stored.partition()) : accounts.of(tenant, stored);
     }
 
     /** The party in its present partition. */

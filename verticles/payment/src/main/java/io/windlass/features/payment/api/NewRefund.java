@@ -7,11 +7,13 @@ import io.windlass.features.payment.state.Ledger;
 import io.windlass.features.payment.state.Payment;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Refund;
+import io.windlass.features.wallet.orders.AccountPlaces;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -61,7 +63,9 @@ record NewRefund(
         return Read.good(partitions -> Plan.read(Home.route(tenant), new FindCurrency(refund.id(), refund.paymentId()))
                 .then(currency -> currency.isEmpty()
                         ? Plan.submit(intent)
-                        : Plan.find(Route.of(tenant, account), new CheckPayee(tenant, account, currency.get()))
+                        : Plan.find(
+                                        AccountPlaces.route(request, account),
+                                        new CheckPayee(tenant, account, currency.get()))
                                 .then(() -> Plan.submit(intent))));
     }
 
@@ -81,6 +85,9 @@ record NewRefund(
     private record CheckPayee(int tenant, String account, int currency) implements Lookup<Payments, Void> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now, Consumer<Void> found) {
+            if (committed.ledger.places.isMisrouted(tenant, account, now)) {
+                return new Finding.Found<>(SharedTable.STALE);
+            }
             return new Finding.Found<>(committed
                     .ledger
                     .receivers

@@ -3,6 +3,7 @@ package io.windlass.features.payment.state;
 import io.windlass.base.retry.Backoff;
 import io.windlass.features.payment.provider.Accounts;
 import io.windlass.features.wallet.orders.AccountOrder;
+import io.windlass.features.wallet.orders.AccountPlaces;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.Receivers;
 import io.windlass.features.wallet.orders.TransferOrder;
@@ -63,6 +64,7 @@ public final class Ledger {
     private final Records<PendingTransfer.Id, Explained> purposes;
     private final Channels channels;
     final Forks forks;
+    public final AccountPlaces places;
     private final Records<QuietOrder.Id, QuietOrder> quiet;
     private final Payments state;
 
@@ -95,6 +97,7 @@ public final class Ledger {
     Ledger(TableSource source, TableSource partition, Payments state) {
         this.receivers = new Receivers(partition);
         this.forks = new Forks(partition);
+        this.places = new AccountPlaces(partition);
         this.postings = state.postings;
         this.opened = Opened.ROWS.in(source);
         this.purposes = Explained.ROWS.in(source);
@@ -267,8 +270,7 @@ public final class Ledger {
     }
 
     private TransferOrder.Party present(int tenant, TransferOrder.Party stored) {
-        String id = stored.accountId();
-        return new TransferOrder.Party(id, forks.follow(stored.partition(), tenant, id));
+        return new TransferOrder.Party(stored.accountId(), places.of(tenant, stored));
     }
 
     private static TransferOrder.Party party(String account, Moment moment) {

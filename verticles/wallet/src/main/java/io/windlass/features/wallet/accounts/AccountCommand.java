@@ -40,7 +40,7 @@ public sealed interface AccountCommand extends WalletCommand {
     default Outcome<Wallets> decide(Wallets state, Moment moment) {
         Optional<WalletAccount> found = state.find(target().tenant, target().accountId);
         if (found.isEmpty()) {
-            return WalletCommand.refused(WalletRejection.ACCOUNT_NOT_FOUND);
+            return Outcome.answered(state.prefixes.absence(target().tenant, target().accountId, moment));
         }
         WalletAccount account = found.get();
         long version = state.versionGaps()

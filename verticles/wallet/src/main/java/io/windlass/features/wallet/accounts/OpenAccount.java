@@ -4,6 +4,7 @@ import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Prefixes;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletDocuments;
@@ -70,7 +71,14 @@ public record OpenAccount(
             return WalletCommand.malformed(
                     Amounts.UNKNOWN_CURRENCY, "currency", "this partition does not know the currency yet");
         }
+        if (state.prefixes.find(tenant, accountId).isPresent() && !isSpreadTo(state, moment)) {
+            return Outcome.answered(Prefixes.NO_AFFINITY);
+        }
         return Outcome.logged(new AccountEvent.AccountOpened(state.nextHandle(tenant, accountId), this));
+    }
+
+    boolean isSpreadTo(Wallets state, Moment here) {
+        return state.prefixes.partitionOf(tenant, accountId).equals(Optional.of(here.partition()));
     }
 
     /** Returns the fields in which the existing {@code account} differs from this request. */

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.accounts.OpenAccount;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Prefixes;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -85,12 +86,12 @@ final class AccountEndpoints {
 
     private static Read<Verb.Intent<Wallets>> readOpening(Request request) {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
-        boolean affine = request.find(WalletFields.AFFINITY).orElse(false);
-        if (accountId.contains(":") && !affine) {
+        Optional<Boolean> affinity = request.find(WalletFields.AFFINITY);
+        if (accountId.contains(":") && affinity.isEmpty()) {
             return invalid(
                     WalletFields.AFFINITY,
-                    "an id with ':' needs \"affinity\": true, and shares its partition with all ids that have the"
-                            + " same text before their first ':'. Ids like users.17:main spread");
+                    "an id with ':' needs \"affinity\": true keeps all ids with the same text before their first ':'"
+                            + " in one partition, and false spreads them");
         }
         Optional<Currency> currency = Catalog.currency(request);
         if (currency.isEmpty()) {
@@ -109,8 +110,14 @@ final class AccountEndpoints {
         }
         Metadata metadata = request.find(WalletFields.METADATA).orElse(Metadata.NONE);
         int tenant = request.tenant();
-        return Read.good(StripedOpening.of(
-                request, new OpenAccount(tenant, accountId, currency.get().number(), kind, units, metadata)));
+        OpenAccount opening = new OpenAccount(tenant, accountId, currency.get().number(), kind, units, metadata);
+        Catalog catalog = Catalog.of(request);
+        if (accountId.contains(":") && !affinity.orElseThrow()) {
+            return SpreadOpening.of(catalog, opening);
+        }
+        return catalog.spreads(tenant, accountId)
+                ? new Read.Bad<>(Prefixes.NO_AFFINITY)
+                : Read.good(StripedOpening.of(request, opening));
     }
 
     private static Endpoint<Wallets> operation(

@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -36,7 +35,7 @@ record AccountRequest(
         }
         Question<Wallets> question = (state, now) -> new Finding.Found<>(state.find(tenant, accountId)
                 .map(row -> Answer.done(rendering.of(state, row, now)))
-                .orElse(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)));
-        return Stripes.unlessStriped(tenant, accountId, question);
+                .orElseGet(() -> state.prefixes.absence(tenant, accountId, now)));
+        return Stripes.unlessStriped(request, accountId, question);
     }
 }

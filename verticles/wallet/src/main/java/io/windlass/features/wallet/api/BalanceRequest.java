@@ -34,6 +34,6 @@ record BalanceRequest(AccountRequest account, PastMoment.Parameters at) {
         BalanceAt.Shown shown = explains ? BalanceAt::explanation : BalanceAt::balance;
         return Catalog.isStriped(request, accountId)
                 ? new StripedBalanceAt(tenant, accountId, then, explains)
-                : Stripes.unlessStriped(tenant, accountId, new BalanceAt(tenant, accountId, then, shown));
+                : Stripes.unlessStriped(request, accountId, new BalanceAt(tenant, accountId, then, shown));
     }
 }

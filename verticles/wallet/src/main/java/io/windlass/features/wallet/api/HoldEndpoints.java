@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.HoldList;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.Hold;
@@ -22,6 +23,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
@@ -69,7 +71,10 @@ final class HoldEndpoints {
                             HistoryResults.HOLDS,
                             (asked, request) -> Read.good(new HoldList(asked))),
             RecordEndpoint.get(132, ONE, Endpoint.Scope.READ, "Reads a hold")
-                    .reads(HoldRequest.class, WalletResults.HOLD_FOUND, (asked, request) -> Read.good(asked.inquiry())),
+                    .reads(
+                            HoldRequest.class,
+                            WalletResults.HOLD_FOUND,
+                            (asked, request) -> Read.good(asked.inquiry(Catalog.of(request)))),
             post(
                     133,
                     ONE + "/capture",
@@ -121,14 +126,13 @@ final class HoldEndpoints {
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
+        Route route = route(request, target.from(), to);
         return Read.good(CaptureGuard.guarded(
-                request,
-                new Verb.Intent<>(
-                        route(request, target.from(), to), capture(request, target, to, false), Optional.of(places -> {
-                            int payer = places.of(target.from());
-                            int receiver = to.isEmpty() ? payer : places.of(to);
-                            return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
-                        }))));
+                request, new Verb.Intent<>(route, capture(request, target, to, false), Optional.of(places -> {
+                    int payer = places.of(route.ids().get(0));
+                    int receiver = places.of(route.ids().get(1));
+                    return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
+                }))));
     }
 
     private static HoldCommand.CaptureHold capture(
@@ -159,8 +163,8 @@ final class HoldEndpoints {
     /** A hold stays with the home stripe of a striped payer, where captures find it. */
     static Route route(Request request, String from, String to) {
         return to.isEmpty() || Catalog.isStriped(request, to)
-                ? Route.of(request.tenant(), from)
-                : Route.of(request.tenant(), from, to);
+                ? Catalog.of(request).route(request.tenant(), from)
+                : Catalog.of(request).route(request.tenant(), from, to);
     }
 
     private record HoldRequest(
@@ -168,14 +172,17 @@ final class HoldEndpoints {
             @Described.HoldName String holdId,
             @Described.AccountName String fromAccount) {
 
-        Verb.Inquiry<Wallets> inquiry() {
+        Verb.Inquiry<Wallets> inquiry(Catalog catalog) {
             return new Verb.Inquiry<>(
-                    Route.of(tenant, fromAccount), new HoldById(Hold.Id.of(tenant, fromAccount, CommandId.of(holdId))));
+                    catalog.route(tenant, fromAccount),
+                    new HoldById(
+                            Hold.Id.of(tenant, fromAccount, CommandId.of(holdId)),
+                            catalog.affinity(tenant, fromAccount)));
         }
     }
 
     /** Asks for the state of a hold, however old. */
-    private record HoldById(Hold.Id id) implements Question<Wallets> {
+    private record HoldById(Hold.Id id, Optional<Id128> affinity) implements Question<Wallets> {
         @Override
         public void need(Wallets committed) {
             committed.needId(id.account(), id.hold());
@@ -184,6 +191,9 @@ final class HoldEndpoints {
 
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now) {
+            if (affinity.filter(committed.prefixes::spreads).isPresent()) {
+                return new Finding.Found<>(SharedTable.STALE);
+            }
             Optional<Hold> open = Holds.of(committed).find(id);
             if (open.isPresent()) {
                 return new Finding.Found<>(

@@ -112,12 +112,13 @@ final class ReversalDraft {
     /** Money goes back through the stripes of the partition that has the original. */
     private Route route(Paid paid, Transfer reversal) {
         int partition = paid.partition;
-        String from = reversal.from().text();
+        String from = Catalog.of(request).routed(tenant, reversal.from().text());
         Optional<Stripe> receiver = paid.payer.filter(stripe -> stripe.partitionOf(tenant, from) == partition);
         return paid.receiver
                 .or(() -> receiver)
                 .map(stripe -> stripe.routeTo(tenant, partition))
-                .orElseGet(() -> Route.of(tenant, from, reversal.to().text()));
+                .orElseGet(() ->
+                        Catalog.of(request).route(tenant, from, reversal.to().text()));
     }
 
     /** One partition caps all reversals of a part, so its route must not depend on their ids. */

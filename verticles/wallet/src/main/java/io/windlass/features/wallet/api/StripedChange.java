@@ -76,7 +76,7 @@ final class StripedChange implements Plan<Wallets> {
     }
 
     private Route route() {
-        return Route.of(target.tenant(), target.accountId());
+        return Catalog.of(request).route(target.tenant(), target.accountId());
     }
 
     @Override

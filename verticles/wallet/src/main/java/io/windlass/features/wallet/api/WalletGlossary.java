@@ -7,8 +7,8 @@ public final class WalletGlossary {
     public static final Glossary GLOSSARY = Glossary.of("""
                     account_id: The id of the account.
                     accounts: How many accounts have this currency.
-                    affinity: Must be true to open an account whose id has a colon: ids with the \
-                    same text before it share a partition.
+                    affinity: Required to open an account whose id has a colon: ids with the \
+                    same text before it share a partition if it is true, and spread if it is false.
                     amount: The money that is moved, as a decimal text.
                     at: The time of the balance.
                     at_position: The position of the newest event that counts.

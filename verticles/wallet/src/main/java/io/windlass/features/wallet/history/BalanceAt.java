@@ -48,7 +48,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
     public Finding<Wallets> ask(Wallets state, Moment now) {
         Optional<WalletAccount> account = state.find(tenant, accountId);
         if (account.isEmpty()) {
-            return new Finding.Found<>(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+            return new Finding.Found<>(state.prefixes.absence(tenant, accountId, now));
         }
         return then.flatMap(moment -> moment.refusal(accountId, state.heritage().ancestry(now), now))
                 .<Finding<Wallets>>map(Finding.Found::new)

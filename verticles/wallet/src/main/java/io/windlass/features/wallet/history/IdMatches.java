@@ -13,6 +13,7 @@ import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayDeque;
@@ -68,8 +69,14 @@ final class IdMatches<T> {
             boolean isAmbiguous) {}
 
     IdMatches(WantedPayment wanted, TransferSearch.Reader<T> single, boolean readsLegs) {
-        this.sought =
-                new Sought<>(wanted.payer(), wanted.isStriped(), wanted.id().value(), wanted.to(), single, readsLegs);
+        this.sought = new Sought<>(
+                wanted.payer(),
+                wanted.isStriped(),
+                wanted.id().value(),
+                wanted.to(),
+                single,
+                readsLegs,
+                wanted.affinity());
     }
 
     Step<Wallets, List<Match<T>>> byId(Id128 scope, IntStream indexes) {
@@ -113,23 +120,25 @@ final class IdMatches<T> {
         return isAmbiguous;
     }
 
-    /** The payment; {@code isStriped} tells what the edge knows of its payer. */
+    /** The payment; {@code isStriped} and {@code affinity} tell what the edge knows of its payer. */
     private record Sought<T>(
             Id128 payer,
             boolean isStriped,
             Id128 id,
             Optional<String> to,
             TransferSearch.Reader<T> single,
-            boolean readsLegs) {
+            boolean readsLegs,
+            @Since(5) Optional<Id128> affinity) {
         boolean isMisrouted(Wallets committed) {
-            return !isStriped && committed.stripes().has(payer);
+            return (!isStriped && committed.stripes().has(payer))
+                    || affinity.filter(committed.prefixes::spreads).isPresent();
         }
 
         /** A transfer is shown where it would be decided now, and all else at the home of its payer. */
         private static boolean isShownHere(Transfer first, boolean isSingle, Wallets state, Moment logged) {
-            String home = first.from().text();
+            String home = state.prefixes.routed(first.tenant(), first.from().text());
             String anchor = state.stripes().has(first.from().name())
-                    ? Stripes.anchor(first, state.stripes().has(first.to().name()))
+                    ? Stripes.anchor(first, state.stripes().has(first.to().name()), state.prefixes::routed)
                     : home;
             return state.heritage().answersFor(logged, first.tenant(), isSingle ? anchor : home, home, anchor);
         }

@@ -57,7 +57,9 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
 
     private boolean crosses(Wallets state, Transfer transfer) {
         Route both = Route.of(
-                transfer.tenant(), transfer.from().text(), transfer.to().text());
+                transfer.tenant(),
+                state.prefixes.routed(transfer.tenant(), transfer.from().text()),
+                state.prefixes.routed(transfer.tenant(), transfer.to().text()));
         return both.partition(partitions).isEmpty()
                 && !isStriped(state, transfer.from().name())
                 && !isStriped(state, transfer.to().name());

@@ -5,7 +5,6 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.kernel.answer.Answer;
@@ -73,7 +72,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     public Finding<Wallets> ask(Wallets state, Moment now) {
         Optional<WalletAccount> account = state.find(tenant, accountId);
         if (account.isEmpty()) {
-            return new Finding.Found<>(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+            return new Finding.Found<>(state.prefixes.absence(tenant, accountId, now));
         }
         long version = account.get().standing().version();
         if (place.until() > now.sequence() || place.next() > version) {

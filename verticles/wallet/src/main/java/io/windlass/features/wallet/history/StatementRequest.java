@@ -6,7 +6,6 @@ import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
@@ -45,11 +44,11 @@ public record StatementRequest(
         Statement plain = new Statement(tenant, accountId, place, limit);
         boolean namesVersion = place.next() > 0 && (place.next() >>> StripeEvents.SEQUENCE_BITS) == 0;
         if (namesVersion) {
-            return new Verb.Inquiry<>(Route.of(tenant, accountId), plain);
+            return new Verb.Inquiry<>(Catalog.of(request).route(tenant, accountId), plain);
         }
         return Catalog.isStriped(request, accountId)
                 ? new StripedStatement(AccountId.of(tenant, accountId), place, limit)
-                : Stripes.unlessStriped(tenant, accountId, plain);
+                : Stripes.unlessStriped(request, accountId, plain);
     }
 
     /** Returns the request's cursor, or that of the first page if it has none. */

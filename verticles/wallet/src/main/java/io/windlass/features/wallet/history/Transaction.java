@@ -79,9 +79,9 @@ public record Transaction(
 
         /** A new event cannot wait for a file, and its payer's id leads here. */
         private static long payer(Transfer transfer, Wallets state) {
-            return state.heritage()
-                            .forks()
-                            .keeps(Route.of(transfer.tenant(), transfer.from().text()))
+            String routed =
+                    state.prefixes.routed(transfer.tenant(), transfer.from().text());
+            return state.heritage().forks().keeps(Route.of(transfer.tenant(), routed))
                     ? state.handleOf(transfer.from().name())
                     : state.heritage().handleOf(transfer.from().name());
         }

@@ -10,7 +10,6 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
@@ -96,11 +95,15 @@ public record WantedPayment(
         return Catalog.of(request).isStriped(payer());
     }
 
+    Optional<Id128> affinity() {
+        return Catalog.of(request).affinity(request.tenant(), from);
+    }
+
     boolean mayBeIn(int index, int partitions) {
         Catalog catalog = Catalog.of(request);
         int tenant = request.tenant();
         Predicate<String> isHere =
-                account -> Route.of(tenant, account).partition(partitions).orElseThrow() == index;
+                account -> catalog.route(tenant, account).partition(partitions).orElseThrow() == index;
         return isHere.test(from)
                 || (catalog.isStriped(payer())
                         && hold.isEmpty()

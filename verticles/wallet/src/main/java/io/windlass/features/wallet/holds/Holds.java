@@ -292,10 +292,11 @@ public final class Holds {
         for (int row = (int) open.count() - 1; row >= 0; row--) {
             Hold hold = open.at(row);
             Hold.Terms terms = hold.terms();
-            int payer = fork.partitionOf(terms.tenant(), terms.from());
+            String from = wallets.prefixes.routed(terms.tenant(), terms.from());
+            String to = wallets.prefixes.routed(terms.tenant(), terms.to());
+            int payer = fork.partitionOf(terms.tenant(), from);
             int before = hold.isAcross() ? hold.partition() : Lineage.parent(here);
-            int receiver =
-                    hold.hasReceiver() ? Heritage.keeper(fork, before, Slots.of(terms.tenant(), terms.to())) : payer;
+            int receiver = hold.hasReceiver() ? Heritage.keeper(fork, before, Slots.of(terms.tenant(), to)) : payer;
             if (payer == here) {
                 open.put(hold.in(receiver == here ? Leg.HERE : receiver));
                 continue;

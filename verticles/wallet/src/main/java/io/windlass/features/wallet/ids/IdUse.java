@@ -5,7 +5,6 @@ import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +21,20 @@ public record IdUse(CommandId id, int partition, List<Payer> payers, Optional<Tr
      * An account that the id counts for.
      *
      * @param home the index of the partition of its name
+     * @param affinity see {@link Catalog#affinity}
      */
-    public record Payer(Id128 name, int home, boolean isStriped) {
+    public record Payer(Id128 name, int home, boolean isStriped, Optional<Id128> affinity) {
+        public Payer(Id128 name, int home, boolean isStriped) {
+            this(name, home, isStriped, Optional.empty());
+        }
+
         public static Payer of(Catalog catalog, int tenant, String accountId, int partitions) {
             Id128 name = Wallets.name(tenant, accountId);
             return new Payer(
-                    name, Slots.partitionIndex(Slots.of(tenant, accountId), partitions), catalog.isStriped(name));
+                    name,
+                    catalog.route(tenant, accountId).partition(partitions).orElseThrow(),
+                    catalog.isStriped(name),
+                    catalog.affinity(tenant, accountId));
         }
     }
 

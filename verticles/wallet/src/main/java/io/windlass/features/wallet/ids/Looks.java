@@ -7,6 +7,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,9 +41,13 @@ final class Looks {
     record Seen(long rival, boolean isKept, boolean isComplete) {}
 
     /** A claim that the edge wants, and the transfer by which it has chosen the partition. */
-    private record Wanted(IdClaim claim, Optional<Transfer> routedBy) {
+    private record Wanted(
+            IdClaim claim,
+            Optional<Transfer> routedBy,
+            @Since(5) Optional<Id128> affinity) {
         boolean isMisrouted(Wallets state) {
-            return routedBy.isPresent() && state.stripes().isMisrouted(routedBy.get(), claim.partition());
+            return affinity.filter(state.prefixes::spreads).isPresent()
+                    || (routedBy.isPresent() && state.stripes().isMisrouted(routedBy.get(), claim.partition()));
         }
 
         Seen seen(Wallets state) {
@@ -81,7 +86,7 @@ final class Looks {
 
     private Wanted wanted(Look look) {
         IdUse use = look.watched.use;
-        return new Wanted(use.claim(look.payer.name(), first), use.routedBy());
+        return new Wanted(use.claim(look.payer.name(), first), use.routedBy(), look.payer.affinity());
     }
 
     private void apply(Look look, Seen seen) {

@@ -13,24 +13,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The currencies and the striped accounts as edges see them; immutable.
+ * The currencies, the striped accounts and the spread prefixes as edges see them; immutable.
  *
  * @param number see {@link #number(long, long)}
  * @param byCode every currency by its code
  * @param striped the names of the striped accounts
  * @param homeHandles their handles without {@link Stripes#HANDLE_BIT}, ascending
+ * @param prefixes the name of each {@link SpreadPrefix}
  */
 public record Catalog(
         long number,
         Map<String, Currency> byCode,
         Set<Id128> striped,
-        @Since(5) List<Long> homeHandles) implements SharedTable {
+        @Since(5) List<Long> homeHandles,
+        @Since(5) Set<Id128> prefixes)
+        implements SharedTable {
     public Catalog {
         byCode = Map.copyOf(byCode);
         striped = Set.copyOf(striped);
         homeHandles = List.copyOf(homeHandles);
+        prefixes = Set.copyOf(prefixes);
     }
 
     /**
@@ -41,7 +46,7 @@ public record Catalog(
         return currencyChanges << Integer.SIZE | stripes;
     }
 
-    /** The number of changes of the currencies in a version. */
+    /** The number of changes of currencies and prefixes in a version. */
     public static long currencyChanges(long number) {
         return number >>> Integer.SIZE;
     }
@@ -54,7 +59,8 @@ public record Catalog(
                 state.catalogNumber(),
                 byCode,
                 state.stripes().names(),
-                state.stripes().homeHandles());
+                state.stripes().homeHandles(),
+                state.prefixes.all().map(SpreadPrefix::name).collect(Collectors.toSet()));
     }
 
     public static Catalog of(Request request) {
@@ -75,16 +81,40 @@ public record Catalog(
         return !catalog.striped.isEmpty() && catalog.isStriped(Wallets.name(request.tenant(), accountId));
     }
 
+    public boolean spreads(int tenant, String accountId) {
+        return !prefixes.isEmpty()
+                && SpreadPrefix.nameOf(tenant, accountId)
+                        .filter(prefixes::contains)
+                        .isPresent();
+    }
+
+    /** The prefix by which this catalog routes an account. A partition that spreads it knows a newer catalog. */
+    public Optional<Id128> affinity(int tenant, String accountId) {
+        return SpreadPrefix.nameOf(tenant, accountId).filter(name -> !prefixes.contains(name));
+    }
+
+    /** The text whose slot is that of an account. */
+    public String routed(int tenant, String accountId) {
+        return spreads(tenant, accountId) ? SpreadPrefix.routed(accountId) : accountId;
+    }
+
+    public Route route(int tenant, String accountId) {
+        return Route.of(tenant, routed(tenant, accountId));
+    }
+
+    public Route route(int tenant, String from, String to) {
+        return Route.of(tenant, routed(tenant, from), routed(tenant, to));
+    }
+
     /** The route of a transfer: one with a striped side stays in one partition. */
     public Route route(Transfer transfer) {
         boolean isToStripe = isStriped(transfer.to().name());
         if (isStriped(transfer.from().name())) {
-            return Route.of(transfer.tenant(), Stripes.anchor(transfer, isToStripe));
+            return Route.of(transfer.tenant(), Stripes.anchor(transfer, isToStripe, this::routed));
         }
         return isToStripe
-                ? Route.of(transfer.tenant(), transfer.from().text())
-                : Route.of(
-                        transfer.tenant(), transfer.from().text(), transfer.to().text());
+                ? route(transfer.tenant(), transfer.from().text())
+                : route(transfer.tenant(), transfer.from().text(), transfer.to().text());
     }
 
     /** The currency that a request names. */

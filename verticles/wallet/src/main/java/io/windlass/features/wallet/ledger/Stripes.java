@@ -4,7 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.standing.Closing;
 import io.windlass.features.wallet.standing.Stripe;
 import io.windlass.features.wallet.standing.StripeLock;
-import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.format.Formats;
@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -57,8 +58,10 @@ public final class Stripes {
     private final Rows<NamedRow> handles;
     private final SortedRecords<StripeLock> locksByEnd;
     private final Records<Id128, StripeLock> locks;
+    private final Prefixes prefixes;
 
-    Stripes(TableSource source) {
+    Stripes(TableSource source, Prefixes prefixes) {
+        this.prefixes = prefixes;
         this.stripes = Stripe.ROWS.in(source);
         this.closings = Closing.ROWS.in(source);
         this.locks = StripeLock.ROWS.in(source);
@@ -67,8 +70,10 @@ public final class Stripes {
     }
 
     /** The id whose partition runs a transfer from a striped account. */
-    public static String anchor(Transfer transfer, boolean isToStripe) {
-        return isToStripe ? transfer.id().words() : transfer.to().text();
+    public static String anchor(Transfer transfer, boolean isToStripe, BiFunction<Integer, String, String> routed) {
+        return isToStripe
+                ? transfer.id().words()
+                : routed.apply(transfer.tenant(), transfer.to().text());
     }
 
     public long count() {
@@ -131,14 +136,15 @@ public final class Stripes {
         }
         boolean isToStripe = has(transfer.to().name());
         boolean followsOriginal = isToStripe && transfer.note().original().isPresent();
-        int right = source.get().partitionOf(transfer.tenant(), anchor(transfer, isToStripe));
+        int right = source.get().partitionOf(transfer.tenant(), anchor(transfer, isToStripe, prefixes::routed));
         return !followsOriginal && right != partition;
     }
 
     /** A question for accounts in one partition; an edge that asks it of a stripe is behind. */
-    public static Verb.Inquiry<Wallets> unlessStriped(int tenant, String accountId, Question<Wallets> question) {
+    public static Verb.Inquiry<Wallets> unlessStriped(Request request, String accountId, Question<Wallets> question) {
+        int tenant = request.tenant();
         return new Verb.Inquiry<>(
-                Route.of(tenant, accountId), new Unstriped(Wallets.name(tenant, accountId), question));
+                Catalog.of(request).route(tenant, accountId), new Unstriped(Wallets.name(tenant, accountId), question));
     }
 
     private record Unstriped(Id128 name, Question<Wallets> question) implements Question<Wallets> {

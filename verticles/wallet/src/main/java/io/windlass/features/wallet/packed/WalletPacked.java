@@ -6,11 +6,9 @@ import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Stripes;
-import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.packed.PackedItems;
@@ -48,20 +46,21 @@ public final class WalletPacked {
      * bits).
      */
     private static Verb.Inquiry<Wallets> handleOf(SharedTable.Source edge, int tenant, String accountId) {
-        return new Verb.Inquiry<>(Route.of(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
+        return new Verb.Inquiry<>(
+                edge.shared(Catalog.class).route(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
     }
 
     private record FindHandle(int tenant, String accountId) implements Lookup<Wallets, Void> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Void> found) {
-            return new Finding.Found<>(handle(state, tenant, accountId));
+            return new Finding.Found<>(handle(state, tenant, accountId, now));
         }
     }
 
-    private static Answer handle(Wallets state, int tenant, String accountId) {
+    private static Answer handle(Wallets state, int tenant, String accountId, Moment now) {
         AccountView view = state.debited();
         if (!state.view(Wallets.name(tenant, accountId), view)) {
-            return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
+            return state.prefixes.absence(tenant, accountId, now);
         }
         long handle = view.handle() | (state.stripes().has(view.name()) ? Stripes.HANDLE_BIT : 0);
         long detail = view.currency() | (long) state.scaleOf(view.currency()) << SCALE_SHIFT;
