@@ -22,8 +22,8 @@ import io.windlass.features.queue.topics.CopyRanges;
 import io.windlass.features.queue.topics.CopyTopics;
 import io.windlass.features.queue.topics.SkipOffsets;
 import io.windlass.features.wallet.WalletFeature;
+import io.windlass.features.wallet.accounts.ChooseStripes;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.PrefixCommand;
 import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Metadata;
@@ -79,8 +79,8 @@ final class ContractScripts {
             int dollar =
                     called.live().decided().findCurrency("USD").orElseThrow().number();
             called.live()
-                    .submit(new OpenUnstriped(
-                            new OpenAccount(0, "till", dollar, AccountKind.EXTERNAL, 0, Metadata.NONE)));
+                    .submit(new ChooseStripes(
+                            new OpenAccount(0, "till", dollar, AccountKind.EXTERNAL, 0, Metadata.NONE), false));
             called.live().submit(new VersionGaps.SkipVersions(1));
             called.live().submit(new PrefixCommand.ReservePrefix(0, "users:"));
             called.live().submit(new PrefixCommand.SharePrefix(new SpreadPrefix(Wallets.name(0, "users:"), 0, 1, 1)));

@@ -31,7 +31,7 @@ public interface Fact {
     int STRIPE_SYNCED = 0x01B2;
     int STRIPE_REPORTED = 0x01B3;
     int TRY_DEFERRED = 0x01B7;
-    int STRIPES_DECLINED = 0x01B8;
+    int STRIPES_CHOSEN = 0x01B8;
     int CLAIMED = 0x01C0;
     int CHECKPOINTS_BEGUN = 0x01C5;
     int REVERSALS_ARCHIVED = 0x01C9;
@@ -365,7 +365,7 @@ public interface Fact {
                 || type == REVERSALS_ARCHIVED
                 || type == INDEXED
                 || type == STRIPED
-                || type == STRIPES_DECLINED
+                || type == STRIPES_CHOSEN
                 || type == STRIPES_ORDERED
                 || type == FORMAT_RAISED
                 || type == SPLIT_MARKED

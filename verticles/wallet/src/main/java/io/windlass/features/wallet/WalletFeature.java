@@ -2,10 +2,10 @@ package io.windlass.features.wallet;
 
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.accounts.AccountCommand;
+import io.windlass.features.wallet.accounts.ChooseStripes;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.accounts.Iso4217;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.PrefixCommand;
 import io.windlass.features.wallet.accounts.PrefixEvent;
 import io.windlass.features.wallet.accounts.StripingCommand;
@@ -115,7 +115,7 @@ public final class WalletFeature
     private static final List<MessageType<Command<Wallets>>> COMMANDS = Stream.concat(
                     MessageTypes.<Command<Wallets>>of(
                             OpenAccount.class,
-                            OpenUnstriped.class,
+                            ChooseStripes.class,
                             AccountCommand.class,
                             StripingCommand.class,
                             Transfer.class,
@@ -156,7 +156,7 @@ public final class WalletFeature
                     RunTransfers.events(),
                     MessageTypes.<Event<Wallets>>of(
                             ArchivalEvent.class,
-                            OpenUnstriped.StripesDeclined.class,
+                            ChooseStripes.StripesChosen.class,
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
                             PrefixEvent.class,

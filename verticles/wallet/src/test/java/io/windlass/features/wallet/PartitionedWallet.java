@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.accounts.AccountCommand;
+import io.windlass.features.wallet.accounts.ChooseStripes;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.holds.GroupPart;
 import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
@@ -220,7 +220,7 @@ public final class PartitionedWallet {
             return share(intent.command());
         }
         boolean isOfAccount = intent.command() instanceof OpenAccount
-                || intent.command() instanceof OpenUnstriped
+                || intent.command() instanceof ChooseStripes
                 || intent.command() instanceof AccountCommand;
         if (intent.spread().isEmpty()
                 || (partitions == 1 && !intent.command().isAlwaysPlanned())

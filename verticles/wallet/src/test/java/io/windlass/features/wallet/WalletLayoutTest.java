@@ -7,9 +7,9 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.accounts.AccountChange;
 import io.windlass.features.wallet.accounts.AccountEvent;
+import io.windlass.features.wallet.accounts.ChooseStripes;
 import io.windlass.features.wallet.accounts.CurrencyEvent;
 import io.windlass.features.wallet.accounts.OpenAccount;
-import io.windlass.features.wallet.accounts.OpenUnstriped;
 import io.windlass.features.wallet.accounts.PrefixCommand;
 import io.windlass.features.wallet.accounts.PrefixEvent;
 import io.windlass.features.wallet.accounts.StripingCommand;
@@ -196,7 +196,7 @@ class WalletLayoutTest {
         SpreadPrefix users = new SpreadPrefix(Wallets.name(7, "users:"), 0x11, 1, 4);
         samples.put("PrefixShared", new PrefixEvent.PrefixShared(new PrefixCommand.SharePrefix(users)));
         OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
-        samples.put("StripesDeclined", new OpenUnstriped.StripesDeclined(new OpenUnstriped(bank), 0x66));
+        samples.put("StripesChosen", new ChooseStripes.StripesChosen(new ChooseStripes(bank, false), 0x66));
         return samples;
     }
 

@@ -89,11 +89,13 @@ class WalletSplitTest {
     @Test
     void theFirstSplitStripesTheAccountsThatSeveralPartitionsWouldHaveStriped() {
         PartitionedWallet one = new PartitionedWallet(1).funded();
-        one.open("fees", "system");
+        one.open("fees", "system", "striped", false);
+        has(one.open("fees", "system", "striped", true), "DONE");
         one.open("whole", "external", "striped", false);
         one.open("shop:till", "system", "affinity", true);
         one.open("older", "external");
         one.open("older", "external", "striped", false);
+        one.open("older", "external");
 
         one.split();
         one.split();

@@ -47,7 +47,7 @@ public final class Stripes {
     /** Set in the handle that clients get for a striped account, beside the home stripe's bits. */
     public static final long HANDLE_BIT = 1L << (RowType.NUMBER_BITS - 1);
 
-    public static final RowType<NamedRow> HANDLES = NamedRow.rows("stripe-handles");
+    public static final RowType<NamedRow> HANDLES = NamedRow.removableRows("stripe-handles");
     public static final List<RowType<?>> TABLES = List.of(Stripe.ROWS, Closing.ROWS, HANDLES);
 
     /** The first word of a key in {@link #HANDLES} whose account has declined stripes. */
@@ -173,9 +173,14 @@ public final class Stripes {
         return handles.contains(Key.of(new Id128(DECLINED, handle)));
     }
 
-    /** Keeps the first split from striping an account. */
-    public void decline(long handle) {
-        handles.add(new NamedRow(new Id128(DECLINED, handle), handle));
+    /** Changes whether the first split stripes an account. */
+    public void choose(long handle, boolean isStriped) {
+        Id128 key = new Id128(DECLINED, handle);
+        if (isStriped) {
+            handles.remove(Key.of(key));
+        } else {
+            handles.add(new NamedRow(key, handle));
+        }
     }
 
     /** Whether the split of a lone partition stripes an account, if there is room. */

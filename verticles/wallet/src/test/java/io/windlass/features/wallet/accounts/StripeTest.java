@@ -58,6 +58,16 @@ class StripeTest {
     }
 
     @Test
+    void aChoiceOfStripesThatComesTooLateIsRefused() {
+        wallet.open("old", "external", "striped", false);
+
+        has(wallet.open("old", "external", "striped", true), "invalid-field", "striped");
+        has(wallet.open("bank", "external", "striped", false), "invalid-field", "striped");
+        has(wallet.open("old", "external", "striped", false), "DONE");
+        has(wallet.open("bank", "external", "striped", true), "DONE", "'stripes':4");
+    }
+
+    @Test
     void theSumMayLeave64Bits() {
         wallet.transfer("t-1", "bank", in(1), "90000000000000000.00");
         wallet.transfer("t-2", "bank", in(2), "90000000000000000.00");

@@ -12,9 +12,9 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
 
-/** Opens an account of a group with one partition, unless it exists, and keeps the first split from striping it. */
+/** Opens an account of a group with one partition, unless it exists, and says if the first split stripes it. */
 @Message(value = 0x0138, format = 5)
-public record OpenUnstriped(OpenAccount opening) implements WalletCommand, AddsRows {
+public record ChooseStripes(OpenAccount opening, boolean isStriped) implements WalletCommand, AddsRows {
     @Override
     public Growth growth(Wallets decided) {
         return opening.growth(decided);
@@ -31,24 +31,24 @@ public record OpenUnstriped(OpenAccount opening) implements WalletCommand, AddsR
         long handle = state.find(opening.tenant(), opening.accountId())
                 .map(account -> account.profile().handle())
                 .orElseGet(() -> state.nextHandle(opening.tenant(), opening.accountId()));
-        if (state.stripes().isDeclined(handle)) {
+        if (state.stripes().isDeclined(handle) != isStriped) {
             return plain;
         }
-        StripesDeclined declined = new StripesDeclined(this, handle);
+        StripesChosen chosen = new StripesChosen(this, handle);
         if (plain instanceof Outcome.Logged<Wallets> logged) {
-            return new Outcome.Logged<>(List.of(declined, logged.events().get(0)));
+            return new Outcome.Logged<>(List.of(chosen, logged.events().get(0)));
         }
         return plain instanceof Outcome.Answered<Wallets> same && same.answer() instanceof Answer.Accepted
-                ? Outcome.logged(declined)
+                ? Outcome.logged(chosen)
                 : plain;
     }
 
-    /** The first split passes over the account with {@code handle}, which exists or is opened by the next event. */
+    /** The choice has changed for the account with {@code handle}, which exists or is opened by the next event. */
     @Message(value = 0x01B8, format = 5)
-    public record StripesDeclined(OpenUnstriped cause, long handle) implements RecordEvent<Wallets> {
+    public record StripesChosen(ChooseStripes cause, long handle) implements RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
-            state.stripes().decline(handle);
+            state.stripes().choose(handle, cause.isStriped);
         }
 
         @Override
