@@ -73,6 +73,10 @@ class RedisMirrorIT {
             client.delete(BOARD).expect(200);
             client.post("/v1/leaderboards", board).expect(201);
             play(client, 12);
+            for (int i = 0; i < 60; i++) {
+                client.post(BOARD + "/scores", "{\"user\":\"u%d:%d\",\"delta\":1}".formatted(i % 6, i))
+                        .expect(200);
+            }
 
             Process server = Redis.server(directory.resolve("redis"), port);
             try (Redis redis = new Redis(port)) {

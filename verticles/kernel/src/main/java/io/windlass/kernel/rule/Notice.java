@@ -18,16 +18,21 @@ public record Notice(int tenant, String key, Document data, Optional<Score> scor
      * @param set the name of the set
      * @param member the member
      * @param value the score; empty if the member was removed
-     * @param isPartial whether a drop takes only the members that are routed to the event's partition
+     * @param routing present if a drop takes only members of the event's partition
      */
-    public record Score(String set, String member, Optional<Long> value, boolean isPartial) {
+    public record Score(String set, String member, Optional<Long> value, Optional<MemberRouting> routing) {
         /** The removal of a set. No member has an empty name. */
-        public static Score drop(String set, boolean isPartial) {
-            return new Score(set, "", Optional.empty(), isPartial);
+        public static Score drop(String set, Optional<MemberRouting> routing) {
+            return new Score(set, "", Optional.empty(), routing);
         }
 
         public boolean isDrop() {
             return member.isEmpty();
         }
+    }
+
+    /** Gives the id that chooses the partition of a member. */
+    public interface MemberRouting {
+        String routedId(String member);
     }
 }

@@ -122,10 +122,10 @@ final class RedisProgress {
                         Keyed.of(Command.ZREM, line.complete(), one), Keyed.of(Command.SET, line.position(one), 0)));
     }
 
-    boolean isOwn(EventSink.Told drop, String member) {
+    boolean isOwn(EventSink.Told drop, String routedId) {
         List<Integer> all = partitions.get();
         int index =
-                Route.of(drop.notice().tenant(), member).partition(all.size()).orElseThrow();
+                Route.of(drop.notice().tenant(), routedId).partition(all.size()).orElseThrow();
         return Lineage.descends(all.get(index), drop.moment().partition());
     }
 

@@ -107,7 +107,8 @@ public final class RedisSink implements EventSink {
         }
         int size = (int) notices.stream()
                 .limit(BATCH_SIZE)
-                .takeWhile(told -> partitions.get().size() == 1 || !score(told).isPartial())
+                .takeWhile(told ->
+                        partitions.get().size() == 1 || score(told).routing().isEmpty())
                 .count();
         if (size == 0) {
             return Future.<Void>future(done -> dropOwnMembers(line, notices.get(0), "0", done))
@@ -129,7 +130,8 @@ public final class RedisSink implements EventSink {
                     String next = page.get(0).toString();
                     Object[] own = IntStream.range(0, page.get(1).size() / 2)
                             .mapToObj(i -> page.get(1).get(2 * i).toString())
-                            .filter(member -> progress.isOwn(drop, member))
+                            .filter(member -> progress.isOwn(
+                                    drop, score(drop).routing().orElseThrow().routedId(member)))
                             .toArray();
                     return own.length == 0
                             ? Future.succeededFuture(next)

@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * <pre>
  *   list                   index      entry
- *   1, leaderboard         lap        opened at u64 | tenant u32 | id text | seasons u32
+ *   1, leaderboard         lap        opened at u64 | tenant u32 | id text | seasons u32 | by whole ids u8
  *   2, season              lap        began at u64 | ordinal u32; none for a first season
  *   name                   from 0     flags u8 of its last leaderboard
  * </pre>
@@ -45,7 +45,7 @@ public final class FreedRows {
     private final ByteStore texts;
 
     /** A leaderboard as notices name it, with the ordinal of its last season. */
-    public record BoardName(int tenant, String id, int seasons) {}
+    public record BoardName(int tenant, String id, int seasons, boolean hashesWholeIds) {}
 
     public FreedRows(TableSource source) {
         this.boardNumbers = new Numbering(source, Leaderboard.ROWS, Integer.MAX_VALUE);
@@ -63,7 +63,8 @@ public final class FreedRows {
                 .u64(row.openedAtNanos())
                 .u32(name.tenant)
                 .text(name.id)
-                .u32(name.seasons);
+                .u32(name.seasons)
+                .u8(name.hashesWholeIds ? 1 : 0);
         lists.add(new Id128(BOARD, row.number()), boardNumbers.lap(row.number()), entry, sequence);
         freeSeason(row.season(), sequence);
         if (row.isRanged()) {
@@ -112,7 +113,7 @@ public final class FreedRows {
     public BoardName board(long number, Moment event) {
         return present(number, event).map(this::nameOf).orElseGet(() -> {
             Source entry = find(new Id128(BOARD, number), boardNumbers, event).orElseThrow();
-            return new BoardName(entry.u32(), entry.text(), entry.u32());
+            return new BoardName(entry.u32(), entry.text(), entry.u32(), entry.u8() == 1);
         });
     }
 
@@ -139,7 +140,8 @@ public final class FreedRows {
         return new BoardName(
                 row.tenant(),
                 new String(texts.get(row.idReference()), StandardCharsets.UTF_8),
-                season(row.season()).ordinal());
+                season(row.season()).ordinal(),
+                row.hashesWholeIds());
     }
 
     private Season season(long number) {

@@ -76,11 +76,9 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
-            return IntStream.iterate(
-                            committed.freed.board(leaderboard, moment).seasons(),
-                            season -> season > 0,
-                            season -> season - 1)
-                    .mapToObj(season -> LeaderboardDocuments.deleted(cause, season))
+            FreedRows.BoardName board = committed.freed.board(leaderboard, moment);
+            return IntStream.iterate(board.seasons(), season -> season > 0, season -> season - 1)
+                    .mapToObj(season -> LeaderboardDocuments.deleted(cause, board, season))
                     .toList();
         }
     }
@@ -147,7 +145,10 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
-            return season == 0 ? List.of() : List.of(LeaderboardDocuments.deleted(cause, (int) cause.season()));
+            return season == 0
+                    ? List.of()
+                    : List.of(LeaderboardDocuments.deleted(
+                            cause, committed.freed.board(leaderboard, moment), (int) cause.season()));
         }
     }
 

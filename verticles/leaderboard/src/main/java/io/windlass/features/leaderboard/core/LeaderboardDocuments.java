@@ -1,7 +1,9 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.archive.FreedRows;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.board.RankedBy;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.score.Held;
 import io.windlass.features.leaderboard.score.Points;
@@ -22,7 +24,8 @@ public final class LeaderboardDocuments {
     private LeaderboardDocuments() {}
 
     /** The notice that drops the season with this ordinal in external consumers. */
-    static Notice deleted(BoardCommand deletion, int season) {
+    static Notice deleted(BoardCommand deletion, FreedRows.BoardName board, int season) {
+        RankedBy by = board.hashesWholeIds() ? RankedBy.WHOLE_IDS : RankedBy.ALL_PARTITIONS;
         String id = deletion.id();
         Document data = out -> {
             out.text("leaderboard", id);
@@ -33,7 +36,8 @@ public final class LeaderboardDocuments {
                 deletion.tenant(),
                 id + "/",
                 data,
-                Optional.of(Notice.Score.drop(set(id, season), deletion.spread() != 0)));
+                Optional.of(Notice.Score.drop(
+                        set(id, season), deletion.spread() == 0 ? Optional.empty() : Optional.of(by))));
     }
 
     public static void points(DocumentWriter out, String user, Points points) {
@@ -102,8 +106,8 @@ public final class LeaderboardDocuments {
                     out.number("season", ordinal);
                     held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
                 },
-                Optional.of(
-                        new Notice.Score(set(leaderboard, ordinal), player.user(), points.map(Points::first), false)));
+                Optional.of(new Notice.Score(
+                        set(leaderboard, ordinal), player.user(), points.map(Points::first), Optional.empty())));
     }
 
     /**
