@@ -166,7 +166,10 @@ record DeferredTry(
             if (waiting.isEmpty()) {
                 return outcome;
             }
-            if (moment.timeNanos() >= row.untilNanos) {
+            // The payer has freed the id of the hold, so a receiver waits only for a cancel that is on its way.
+            boolean isReceiver =
+                    row.part.filter(one -> one.part().id().isReceiving()).isPresent();
+            if (moment.timeNanos() >= row.untilNanos && !isReceiver) {
                 return abandon(outcome);
             }
             // All tries that wait for a hold resume together, and one gets it. The others need no new event.

@@ -87,6 +87,31 @@ class GroupsInFlightTest {
         has(wallet.read(in(1), "/statement"), "'transaction_id':'g'", "fund-1");
         String listed = wallet.call("GET /v1/transfers", Map.of("reference", "r"));
         assertEquals(placesHold ? 2 : 3, listed.split("SUCCEEDED", -1).length - 1, listed);
+        assertEquals(placesHold ? 2 : 3, countByPages(Map.of("reference", "r", "limit", "1")));
+    }
+
+    private int countByPages(Map<String, Object> search, Object... cursor) {
+        String page = wallet.call("GET /v1/transfers", search, cursor);
+        String next = page.replaceAll(".*\"next_cursor\":\"([^\"]+).*", "$1");
+        return page.split("SUCCEEDED", -1).length - 1 + (next.equals(page) ? 0 : countByPages(search, "cursor", next));
+    }
+
+    @Test
+    void aNewHoldWaitsAtItsReceiverForTheCancelOfAnEarlierOneWithItsId() {
+        wallet.act(in(1), "freeze", "direction", "both");
+        Map<String, String> hold = new HashMap<>(leg(in(2), in(4), "1.00"));
+        hold.putAll(Map.of("op", "hold", "hold_id", "h"));
+        wallet.group("doomed", leg(in(3), in(1), "1.00"), hold);
+        wallet.carryAll(1);
+        wallet.carryAll(4);
+        Object[] legs = {hold, leg(in(2), "bank", "1.00")};
+        wallet.call(GROUP, Map.of("transaction_id", "g", "wait", "decided", "legs", List.of(legs)));
+
+        outwaitPartition3();
+
+        has(wallet.finish("g", legs), "SUCCEEDED");
+        wallet.stands(in(4), "10.00", "0.00", "1.00");
+        wallet.checkRest();
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.HoldGroupEvent;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
@@ -14,8 +16,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.AgeingLists;
 import io.windlass.kernel.table.RowNotFetchedException;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,8 +103,7 @@ record PaymentLookup(
                         long payment =
                                 state.lookUp(entry.bytes().u128(), entry.bytes().u128());
                         // The entry of a withdrawn group counts for the page, but leads to no payment.
-                        boolean isSpare = payment == 0 || found.containsValue(payment);
-                        return add(entry.sequence() + 1, isSpare ? entry.sequence() : payment);
+                        return add(entry.sequence() + 1, payment == 0 ? entry.sequence() : payment);
                     });
         }
 
@@ -163,7 +163,7 @@ record PaymentLookup(
         /** Reads the events before {@code stop}; a second round follows the claims of captures. */
         private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log, long stop) {
             long next = found.size() > limit ? Math.min(stop, found.lastKey()) : stop;
-            Map<Moment, LoggedEvents.Logged<Wallets>> events = new HashMap<>();
+            Map<Moment, LoggedEvents.Logged<Wallets>> events = new LinkedHashMap<>();
             found.headMap(next).forEach((at, sequence) -> {
                 // The scan gives an unindexed payment the place of its outcome.
                 if (sequence <= end && (sequence > unindexed || sequence.equals(at))) {
@@ -172,10 +172,12 @@ record PaymentLookup(
             });
             int partition = log.newest().partition();
             return state -> {
-                List<Hit> hits = new ArrayList<>();
+                Map<Moment, Hit> hits = new LinkedHashMap<>();
                 List<Boolean> followed = RowNotFetchedException.readEach(events.keySet(), at -> {
                     LoggedEvents.Logged<Wallets> logged = events.get(at);
-                    payment(logged, state).ifPresent(payment -> hits.add(new Hit(at, payment)));
+                    payment(logged, state)
+                            .filter(any -> !isListedAgain(at, logged, state))
+                            .ifPresent(payment -> hits.putIfAbsent(logged.moment(), new Hit(at, payment)));
                     Optional<IdClaim> claim = capture(logged.event(), state);
                     claim.ifPresent(one -> add(at.sequence(), state.lookUp(one.owner(), one.id())));
                     return found.get(at.sequence()) != logged.moment().sequence();
@@ -186,12 +188,37 @@ record PaymentLookup(
                                 own,
                                 new Part(
                                         partition,
-                                        hits,
+                                        List.copyOf(hits.values()),
                                         next,
                                         end,
                                         log.ancestry().ends()));
             };
         }
+    }
+
+    /** The retry of a withdrawn group may have another entry. Only the last one before its beginning counts. */
+    private boolean isListedAgain(Moment at, LoggedEvents.Logged<Wallets> logged, Wallets state) {
+        long begun = beginning(logged).orElse(at).sequence();
+        return begun > at.sequence()
+                && reference
+                        .map(text -> PaymentIndex.ofReference(tenant, text))
+                        .filter(name -> state.lists().sizeAt(name, begun)
+                                > state.lists().sizeAt(name, at.sequence()))
+                        .isPresent();
+    }
+
+    /** The first event of a group; empty for other payments. */
+    private static Optional<Moment> beginning(LoggedEvents.Logged<Wallets> logged) {
+        Event<Wallets> event = logged.event();
+        if (event instanceof GroupEvent.GroupEnded ended) {
+            return Optional.of(ended.open().steps().get(0).moment());
+        }
+        if (event instanceof HoldGroupEvent.HoldGroupEnded ended) {
+            return Optional.of(ended.open().begun());
+        }
+        return event instanceof GroupEvent || event instanceof HoldGroupEvent
+                ? Optional.of(logged.moment())
+                : Optional.empty();
     }
 
     /** Other claims lead to outcomes that their own payer's ids have. A scope's mask is its own inverse. */

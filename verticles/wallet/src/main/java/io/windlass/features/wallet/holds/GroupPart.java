@@ -5,6 +5,7 @@ import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.Share;
+import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -31,7 +32,7 @@ public record GroupPart(Id id, OpenGroup.Id group, int tenant, CommandId groupId
      * @param partition the partition that tries the part
      * @param isReceiving whether it has the receivers' sides of legs whose payers are elsewhere
      */
-    record Id(int coordinator, long begunAt, int partition, boolean isReceiving) {}
+    public record Id(int coordinator, long begunAt, int partition, boolean isReceiving) {}
 
     /** Returns a copy that was tried at {@code moment}. */
     GroupPart at(Moment moment) {
@@ -64,8 +65,13 @@ public record GroupPart(Id id, OpenGroup.Id group, int tenant, CommandId groupId
                 .toList();
     }
 
-    /** Whether another request is changing a hold that the try would claim. */
+    /** Whether another request is changing a hold that the try would claim, or still has the branch of a new one. */
     public boolean needsBusyHold(Wallets state) {
-        return claims().stream().anyMatch(Holds.of(state)::isBusy);
+        return claims().stream().anyMatch(Holds.of(state)::isBusy)
+                || branches().stream()
+                        .anyMatch(one -> TccGroups.of(state)
+                                .branch(one.id())
+                                .filter(other -> !other.isCancelled())
+                                .isPresent());
     }
 }
