@@ -111,13 +111,18 @@ public final class Windlass implements AutoCloseable {
      * system}.
      */
     public void openAccount(String id, String currency, String kind) {
+        openAccount(id, currency, kind, id.contains(":"));
+    }
+
+    /** Also says whether ids with the same text before a colon share a partition, or spread. */
+    public void openAccount(String id, String currency, String kind, boolean affinity) {
         ask(
                 OPEN_ACCOUNT,
                 new JsonObject()
                         .put("account_id", id)
                         .put("currency", currency)
                         .put("kind", kind)
-                        .put("affinity", id.contains(":")));
+                        .put("affinity", affinity));
     }
 
     /** Reads the balance of an account, with every transfer that was answered before. */
