@@ -2,11 +2,11 @@ package io.windlass.features.wallet.accounts;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Skips;
 
 /**
  * The change that an event other than a transfer makes to one account.

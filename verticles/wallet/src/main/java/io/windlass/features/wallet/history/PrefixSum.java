@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Described;
-import io.windlass.features.wallet.ledger.SortedAccounts;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;

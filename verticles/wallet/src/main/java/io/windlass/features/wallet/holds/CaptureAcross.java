@@ -1,8 +1,8 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.CrossingCommand;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;

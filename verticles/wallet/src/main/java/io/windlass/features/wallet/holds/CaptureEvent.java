@@ -1,12 +1,12 @@
 package io.windlass.features.wallet.holds;
 
-import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
+import io.windlass.features.wallet.saga.Begun;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;

@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.holds;
 
 import io.windlass.features.wallet.ledger.AccountView;
-import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Denial;
 import io.windlass.features.wallet.ledger.Posting;
@@ -9,6 +8,7 @@ import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.CrossingCommand;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;

@@ -2,7 +2,6 @@ package io.windlass.features.wallet.holds;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.ClaimIds;
-import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;
@@ -10,6 +9,7 @@ import io.windlass.features.wallet.ledger.Spending;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.tcc.CrossingCommand;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.kernel.answer.Answer;

@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.holds;
 
-import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Posting;
@@ -9,6 +8,7 @@ import io.windlass.features.wallet.ledger.Refusal;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.Begun;
 import io.windlass.features.wallet.tcc.FailedLeg;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.OpenGroup;

@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.NumberedRowType;
 import io.windlass.kernel.table.RowChange;

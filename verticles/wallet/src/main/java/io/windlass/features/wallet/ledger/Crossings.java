@@ -32,11 +32,11 @@ public final class Crossings {
     private final RunPeers runs;
     private final Rows<Transit> transits;
     private final Channels channels;
-    private final TransitBookings bookings;
+    private final Transit.Bookings bookings;
     private final TransitChecksums checksums;
 
     Crossings(TableSource source, Checkpoints checkpoints) {
-        this.bookings = new TransitBookings(source, checkpoints);
+        this.bookings = new Transit.Bookings(source, checkpoints);
         this.checksums = new TransitChecksums(source, checkpoints);
         this.transits = source.rows(Transit.ROWS);
         this.channels = CHANNELS.in(source);

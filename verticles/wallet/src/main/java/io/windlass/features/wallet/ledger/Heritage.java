@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;

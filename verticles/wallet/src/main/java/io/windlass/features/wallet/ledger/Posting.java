@@ -2,6 +2,7 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.standing.Skips;
 
 /**
  * An account after an event that moves or reserves money, with links to its older events.

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.standing.Skips;
 
 /**
  * The state of an account after a step of a transfer between partitions.

@@ -3,6 +3,7 @@ package io.windlass.features.wallet.ledger;
 import static io.windlass.base.wire.LittleEndian.u64;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.packed.OpenFrame;
 
 /**

@@ -5,6 +5,7 @@ import static io.windlass.base.wire.LittleEndian.u64;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;

@@ -2,6 +2,8 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import io.windlass.kernel.table.TableSource;
 import java.math.BigInteger;
 
 /**
@@ -80,6 +82,28 @@ public record Transit(int partition, int tenant, int currency, long high, long l
             long subject = words[at + 1];
             return new Transit(
                     (int) words[at], (int) (subject >>> 32), (int) subject, words[at + HIGH], words[at + LOW]);
+        }
+    }
+
+    /** Adds to rows. The steps of a run book on one row, so it keeps the last key. */
+    static final class Bookings {
+        private final Rows<Transit> rows;
+        private final Checkpoints checkpoints;
+        private Key key = Key.of(0);
+
+        Bookings(TableSource source, Checkpoints checkpoints) {
+            this.rows = source.rows(ROWS);
+            this.checkpoints = checkpoints;
+        }
+
+        void add(int partition, int tenant, int currency, long amount, long sequence) {
+            if (key.first() != partition || key.second() != subject(tenant, currency)) {
+                key = empty(partition, tenant, currency).key();
+            }
+            long high = rows.word(key, HIGH, 0);
+            long low = rows.word(key, LOW, 0);
+            checkpoints.keepTransit(key, high, low, sequence);
+            rows.put(new Transit(partition, tenant, currency, high, low).plus(amount));
         }
     }
 }

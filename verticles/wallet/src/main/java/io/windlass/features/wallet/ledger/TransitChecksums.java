@@ -22,7 +22,7 @@ public final class TransitChecksums {
 
     private final TableSource source;
     private final Rows<Transit> rows;
-    private final TransitBookings bookings;
+    private final Transit.Bookings bookings;
 
     /** The key of the beginning that was asked for last. */
     private Key begun = Key.of(0);
@@ -30,7 +30,7 @@ public final class TransitChecksums {
     TransitChecksums(TableSource source, Checkpoints checkpoints) {
         this.source = source;
         this.rows = source.rows(Transit.ROWS);
-        this.bookings = new TransitBookings(source, checkpoints);
+        this.bookings = new Transit.Bookings(source, checkpoints);
     }
 
     /** The weight of any movement but a Saga. */

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Skips;
 
 /**
  * An account, put together from its two rows.

@@ -2,7 +2,6 @@ package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.AccountView;
-import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Touched;
@@ -10,6 +9,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.Begun;
 import io.windlass.features.wallet.saga.SagaPhases;
 import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.saga.TransferAcross;

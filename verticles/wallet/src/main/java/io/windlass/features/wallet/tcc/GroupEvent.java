@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.tcc;
 
-import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Phases;
 import io.windlass.features.wallet.ledger.Posting;
@@ -11,6 +10,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.Begun;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.channel.ChannelAddress;

@@ -2,7 +2,6 @@ package io.windlass.features.wallet.tcc;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.ledger.ClaimIds;
-import io.windlass.features.wallet.ledger.CrossingCommand;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Note;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.wallet.WalletFixture;
-import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.standing.Skips;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

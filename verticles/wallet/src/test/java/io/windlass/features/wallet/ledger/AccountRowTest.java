@@ -7,6 +7,7 @@ import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.AccountState;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.table.RowChange;
 import io.windlass.kernel.table.RowType;
 import java.util.Random;

@@ -2,10 +2,10 @@ package io.windlass.features.wallet.runs;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Posting;
-import io.windlass.features.wallet.ledger.Skips;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.runs.SourceStepped.Kind;
+import io.windlass.features.wallet.standing.Skips;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.saga;
 
+import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.rule.CommandId;

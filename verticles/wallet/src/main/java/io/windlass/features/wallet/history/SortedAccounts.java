@@ -1,5 +1,7 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.Wallets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,8 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.tcc;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.ledger.WalletCommand;
+import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.table.Key;
 

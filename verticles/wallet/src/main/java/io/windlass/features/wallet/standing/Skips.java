@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.ledger;
+package io.windlass.features.wallet.standing;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
@@ -20,7 +20,7 @@ import io.windlass.base.wire.Source;
  */
 public record Skips(long by64, long by4096, long by262144) {
     public static final Skips NONE = new Skips(0, 0, 0);
-    static final int WORDS = 3;
+    public static final int WORDS = 3;
     private static final int BITS = 6;
     private static final int LEVELS = 3;
 
