@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param plan names the children
  * @param rows of each child, in order
  * @param traffic of each parent
- * @param hasSpareNodes whether there are more nodes than the group has replicas
+ * @param hasSpareNodes see {@link #relievesFullest}
  */
 record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean hasSpareNodes) implements Document {
     private static final int KEPT_PERCENT_MAX = 80;
@@ -43,6 +43,12 @@ record SplitPrice(Document plan, List<Long> rows, List<Traffic> traffic, boolean
         return answer instanceof Answer.Accepted done
                 && done.document() instanceof SplitPrice price
                 && price.advice().helps;
+    }
+
+    /** Whether the nodes with the most of a group's {@code replicas} could give half of one to the others. */
+    static boolean relievesFullest(int replicas, int nodes) {
+        int fullest = replicas % Math.max(1, nodes);
+        return fullest > 0 && (replicas < nodes || 2 * fullest <= nodes);
     }
 
     private long transfers() {

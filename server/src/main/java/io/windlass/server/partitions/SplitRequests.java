@@ -96,7 +96,9 @@ record SplitRequests(Replicas maker, NodePartitions partitions, SplitSteps nodes
         }
         Placement placement = partitions.cluster().placement();
         boolean hasSpareNodes = partitions.cluster().isPlaced()
-                && partitions.cluster().reports().size() > placement.replicas() * group.partitions();
+                && SplitPrice.relievesFullest(
+                        placement.replicas() * group.partitions(),
+                        partitions.cluster().reports().size());
         return ifAccepted(
                 replies,
                 () -> Future.succeededFuture(Answer.done(new SplitPrice(

@@ -16,8 +16,8 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.KnownTable;
 import io.windlass.kernel.feature.contract.LiveRun;
-import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.Packed;
@@ -124,8 +124,8 @@ class PackedLayoutTest {
     }
 
     private static <S> Matcher resolve(LiveRun<S> live, PackedKind<S> kind, String name) {
-        Answer answer =
-                live.ask(kind.resolver().handleOf(new NoTables(), 0, name).question());
+        Answer answer = live.ask(
+                kind.resolver().handleOf(new KnownTable(live.shared()), 0, name).question());
         Matcher numbers = HANDLE.matcher(JsonText.of(answer));
         assertTrue(numbers.find(), () -> JsonText.of(answer));
         return numbers;

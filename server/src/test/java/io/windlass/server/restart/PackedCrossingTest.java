@@ -17,7 +17,7 @@ import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.feature.PackedFeature;
-import io.windlass.kernel.feature.contract.NoTables;
+import io.windlass.kernel.feature.contract.KnownTable;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.Run;
@@ -184,7 +184,7 @@ class PackedCrossingTest {
                             PackedFeature.packedOf(feature)
                                     .get(0)
                                     .resolver()
-                                    .handleOf(new NoTables(), 0, id)
+                                    .handleOf(KnownTable.empty(feature), 0, id)
                                     .question(),
                             replies::add);
             return replies.get(0).answer();

@@ -92,6 +92,7 @@ public class BackupIT {
             loads.forEach((partition, load) -> atTheCut(http, partition, cut.get(partition)));
             loads.forEach((partition, load) -> gapEnds.put(partition, gapEnd(http, partition)));
             writesGoOn(http, "first", gapEnds);
+            http.get("/v1/balances/sum?prefix=a").expect(200);
             restored.kill();
         }
         try (RunningServer again = launch("restored", partitions).startReady()) {

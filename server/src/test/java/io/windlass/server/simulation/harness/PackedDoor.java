@@ -1,11 +1,12 @@
 package io.windlass.server.simulation.harness;
 
+import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
-import io.windlass.kernel.feature.contract.NoTables;
+import io.windlass.kernel.feature.contract.KnownTable;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Alignment;
@@ -25,6 +26,8 @@ import java.util.function.Consumer;
 final class PackedDoor<S> {
     private static final Packed.Caller CALLER = new Packed.Caller(0, true);
 
+    private static final KnownTable NO_PREFIXES = KnownTable.empty(new WalletFeature());
+
     private final Feature<S> feature;
     private final List<Life> lives;
     private final List<? extends Alignment.Post> deciders;
@@ -36,7 +39,7 @@ final class PackedDoor<S> {
     }
 
     Verb.Inquiry<S> handleOf(String accountId) {
-        return kind().resolver().handleOf(new NoTables(), CALLER.tenant(), accountId);
+        return kind().resolver().handleOf(NO_PREFIXES, CALLER.tenant(), accountId);
     }
 
     /**

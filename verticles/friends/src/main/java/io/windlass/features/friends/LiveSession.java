@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
@@ -298,7 +299,7 @@ final class LiveSession {
 
     private List<FriendMessages.Near> snapshot() {
         List<FriendMessages.Near> near = new ArrayList<>();
-        for (NearFriend friend : List.copyOf(friends.values())) {
+        for (NearFriend friend : new TreeMap<>(friends).values()) {
             friend.settled();
             double metres = metresTo(friend);
             if (isNear(friend, metres)) {

@@ -63,6 +63,11 @@ public interface LoggedEvents<S> {
     /** The position and time of the event at {@code sequence}. */
     Moment moment(long sequence);
 
+    /** The sequence itself, or that of the last event before it if a restore has skipped it. */
+    default long floor(long sequence) {
+        return sequence;
+    }
+
     /** The sequence of the last event at or before {@code timeNanos}; 0 if there is none. */
     long until(long timeNanos);
 

@@ -116,6 +116,7 @@ public final class WalletFeature
                     MessageTypes.<Command<Wallets>>of(
                             OpenAccount.class,
                             ChooseStripes.class,
+                            ChooseStripes.NoteStripes.class,
                             AccountCommand.class,
                             StripingCommand.class,
                             Transfer.class,

@@ -195,8 +195,7 @@ class WalletLayoutTest {
         samples.put("PrefixReserved", new PrefixEvent.PrefixReserved(new PrefixCommand.ReservePrefix(7, "users:")));
         SpreadPrefix users = new SpreadPrefix(Wallets.name(7, "users:"), 0x11, 1, 4);
         samples.put("PrefixShared", new PrefixEvent.PrefixShared(new PrefixCommand.SharePrefix(users)));
-        OpenAccount bank = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, metadata);
-        samples.put("StripesChosen", new ChooseStripes.StripesChosen(new ChooseStripes(bank, false), 0x66));
+        samples.put("StripesChosen", new ChooseStripes.StripesChosen(new ChooseStripes.NoteStripes(0x66, false)));
         return samples;
     }
 

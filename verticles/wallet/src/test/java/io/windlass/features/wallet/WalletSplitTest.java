@@ -109,6 +109,16 @@ class WalletSplitTest {
     }
 
     @Test
+    void idleAccountsTakeTheStripesOfNeitherABusyOneNorALaterOne() {
+        PartitionedWallet one = new PartitionedWallet(1);
+        IntStream.range(0, 1_030).forEach(i -> one.open("card-" + i, "external"));
+        one.funded().split();
+
+        has(one.read("bank", ""), "'stripes':2");
+        has(one.open("fees", "system"), "'stripes':2");
+    }
+
+    @Test
     void aChildFreesTheRowsOfItsSibling() {
         PartitionedWallet one = new PartitionedWallet(1).funded();
         for (int i = 0; i < 8_000; i++) {

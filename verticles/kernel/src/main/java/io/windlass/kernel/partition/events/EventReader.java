@@ -144,6 +144,24 @@ public final class EventReader {
         return header.timeNanos();
     }
 
+    /** See {@link LoggedEvents#floor}. All sequences of a gap lead to the frame at its end. */
+    long floor(History index, long sequence) throws IOException {
+        long end = sequence < index.first() ? 0 : frame(index, sequence).header.firstSequence();
+        if (end <= sequence) {
+            return sequence;
+        }
+        long before = index.first() - 1;
+        for (long within = sequence; within - before > 1; ) {
+            long middle = before + (within - before) / 2;
+            if (frame(index, middle).header.firstSequence() == end) {
+                within = middle;
+            } else {
+                before = middle;
+            }
+        }
+        return floor(index, before);
+    }
+
     private void refuseBefore(long first, long sequence) throws GapException {
         if (sequence < first) {
             throw new GapException(new Position(log.settings().partition(), sequence));

@@ -73,6 +73,15 @@ record FeatureLog<S>(
     }
 
     @Override
+    public long floor(long sequence) {
+        try {
+            return events.floor(index, sequence);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
     public long oldest() {
         return index.first();
     }

@@ -42,8 +42,9 @@ final class PackedGenerator<S> {
     /** Asks for the handle of a name. */
     void learn(int tenant, String name) {
         newest = name;
-        Answer answer =
-                live.ask(kind.resolver().handleOf(new NoTables(), tenant, name).question());
+        Answer answer = live.ask(kind.resolver()
+                .handleOf(new KnownTable(live.shared()), tenant, name)
+                .question());
         if (answer instanceof Answer.Accepted accepted) {
             Map<String, Object> members = Members.of(accepted.document());
             know((Long) members.get("handle"));

@@ -34,7 +34,7 @@ public record ChooseStripes(OpenAccount opening, boolean isStriped) implements W
         if (state.stripes().isDeclined(handle) != isStriped) {
             return plain;
         }
-        StripesChosen chosen = new StripesChosen(this, handle);
+        StripesChosen chosen = new StripesChosen(new NoteStripes(handle, isStriped));
         if (plain instanceof Outcome.Logged<Wallets> logged) {
             return new Outcome.Logged<>(List.of(chosen, logged.events().get(0)));
         }
@@ -43,19 +43,30 @@ public record ChooseStripes(OpenAccount opening, boolean isStriped) implements W
                 : plain;
     }
 
-    /** The choice has changed for the account with {@code handle}, which exists or is opened by the next event. */
+    /** The choice alone, for the account with {@code handle}, which exists or is opened by the next event. */
+    @Message(value = 0x0139, format = 5)
+    public record NoteStripes(long handle, boolean isStriped) implements WalletCommand {
+        @Override
+        public Outcome<Wallets> decide(Wallets state, Moment moment) {
+            return state.stripes().isDeclined(handle) == isStriped
+                    ? Outcome.logged(new StripesChosen(this))
+                    : Outcome.answered(Answer.done());
+        }
+    }
+
+    /** The choice has changed. */
     @Message(value = 0x01B8, format = 5)
-    public record StripesChosen(ChooseStripes cause, long handle) implements RecordEvent<Wallets> {
+    public record StripesChosen(NoteStripes cause) implements RecordEvent<Wallets> {
         @Override
         public void evolve(Wallets state, Moment moment) {
-            state.stripes().choose(handle, cause.isStriped);
+            state.stripes().choose(cause.handle, cause.isStriped);
         }
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
-            return state.find(cause.opening.tenant(), cause.opening.accountId())
-                    .map(account -> Answer.done(WalletDocuments.account(state, account, moment)))
-                    .orElseGet(Answer::done);
+            return state.view(cause.handle, state.debited())
+                    ? Answer.done(WalletDocuments.account(state, state.account(cause.handle), moment))
+                    : Answer.done();
         }
     }
 }

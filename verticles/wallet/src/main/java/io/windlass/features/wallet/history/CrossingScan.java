@@ -68,11 +68,12 @@ record CrossingScan(int tenant, String prefix, Moment cut, long last, boolean ha
         return new Finding.Traced<>(log -> {
             long beginning = log.ancestry().publishedAfter() + 1;
             long oldest = Math.max(beginning, log.oldest());
-            long first = Math.max(oldest, last - Math.min(EVENTS_MAX, EVENTS_MIN + cut.sequence() - last));
+            long first = Math.max(oldest, log.floor(last - Math.min(EVENTS_MAX, EVENTS_MIN + cut.sequence() - last)));
             List<LoggedEvents.Logged<Wallets>> bookings = new ArrayList<>();
             long next = first;
             while (next <= last) {
-                next = log.readOn(next, (int) (last - next + 1), PastTransit::booksNothing, bookings::add);
+                next = log.readOn(
+                        next, (int) Math.min(EVENTS_MAX, last - next + 1), PastTransit::booksNothing, bookings::add);
             }
             bookings.removeIf(logged -> logged.moment().sequence() > last);
             long since = first == beginning

@@ -21,12 +21,14 @@ import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The stripes of one partition. A striped account is an ordinary account in every partition, and
@@ -195,7 +197,7 @@ public final class Stripes {
 
     /**
      * Stripes accounts before a lone partition divides its rows. Only then does every partition inherit all their ids
-     * and the sums of their reversals.
+     * and the sums of their reversals. Half of the room stays for later accounts.
      */
     public static void begin(Wallets state, TableSource source, Fork fork) {
         if (fork.partitions() != 2 || !Formats.isReached(source, 5)) {
@@ -203,13 +205,18 @@ public final class Stripes {
         }
         Stripes all = state.stripes();
         Moment divided = new Moment(fork.partition(), fork.sequence() + 1, 0);
-        for (long number = 1; number <= state.accountCount() && all.count() < COUNT_MAX; number++) {
-            long handle = state.handleAt(number);
-            if (all.isDue(state, handle)) {
-                Id128 name = state.nameOf(handle);
-                all.keep(new Stripe(name, handle, fork.first(), fork.partitions(), 1), handle);
-                state.decide(IdClaim.complete(name).row(divided));
-            }
+        List<Long> busiest = LongStream.rangeClosed(1, state.accountCount())
+                .map(state::handleAt)
+                .filter(handle -> all.isDue(state, handle))
+                .boxed()
+                .sorted(Comparator.comparingLong(
+                        handle -> -source.rows(AccountRow.ROWS).word(handle, AccountRow.VERSION)))
+                .limit(COUNT_MAX / 2)
+                .toList();
+        for (long handle : busiest) {
+            Id128 name = state.nameOf(handle);
+            all.keep(new Stripe(name, handle, fork.first(), fork.partitions(), 1), handle);
+            state.decide(IdClaim.complete(name).row(divided));
         }
     }
 
