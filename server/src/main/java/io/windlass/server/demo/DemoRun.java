@@ -89,13 +89,19 @@ final class DemoRun {
         if (stopped) {
             return;
         }
-        String path = ApiForms.accountPath(account);
         window.acquire();
-        loop.runOnContext(now -> delivery.send(new RequestSender.Parcel(
-                HttpMethod.PUT,
-                path,
-                accounts.opening(account),
-                verdict -> ended("account " + account, () -> "", verdict, tally))));
+        loop.runOnContext(now -> put(account, accounts.opening(account), tally));
+    }
+
+    /** A prefix that spreads refuses affinity. */
+    private void put(String account, JsonObject opening, VerdictCounts tally) {
+        delivery.send(new RequestSender.Parcel(HttpMethod.PUT, ApiForms.accountPath(account), opening, verdict -> {
+            if (verdict.code().equals("invalid-field") && opening.getBoolean("affinity", false)) {
+                put(account, opening.put("affinity", false), tally);
+            } else {
+                ended("account " + account, () -> "", verdict, tally);
+            }
+        }));
     }
 
     /** Waits until no request is in flight. */

@@ -24,10 +24,6 @@ public sealed interface PrefixCommand extends WalletCommand {
     /** Keeps further accounts with affinity from the prefix {@code text}, in the partition that would have them. */
     @Message(value = 0x013C, format = 5)
     record ReservePrefix(int tenant, String text) implements PrefixCommand {
-        @Override
-        public boolean isAlwaysPlanned() {
-            return true;
-        }
 
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {
@@ -73,6 +69,11 @@ public sealed interface PrefixCommand extends WalletCommand {
     /** Opens an account in the partition of its whole id, once that knows the prefix. */
     @Message(value = 0x013E, format = 5)
     record OpenSpread(OpenAccount opening) implements PrefixCommand, AddsRows {
+        @Override
+        public boolean isAlwaysPlanned() {
+            return true;
+        }
+
         @Override
         public Growth growth(Wallets decided) {
             return opening.growth(decided);

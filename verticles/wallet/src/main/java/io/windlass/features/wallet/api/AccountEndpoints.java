@@ -90,8 +90,8 @@ final class AccountEndpoints {
         if (accountId.contains(":") && affinity.isEmpty()) {
             return invalid(
                     WalletFields.AFFINITY,
-                    "an id with ':' needs \"affinity\": true keeps all ids with the same text before their first ':'"
-                            + " in one partition, and false spreads them");
+                    "an id with ':' needs the member \"affinity\". With true, all ids with the same text before their"
+                            + " first ':' share a partition for ever; with false, they spread");
         }
         Optional<Currency> currency = Catalog.currency(request);
         if (currency.isEmpty()) {

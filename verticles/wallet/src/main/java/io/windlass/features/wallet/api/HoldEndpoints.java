@@ -130,7 +130,7 @@ final class HoldEndpoints {
         return Read.good(CaptureGuard.guarded(
                 request, new Verb.Intent<>(route, capture(request, target, to, false), Optional.of(places -> {
                     int payer = places.of(route.ids().get(0));
-                    int receiver = places.of(route.ids().get(1));
+                    int receiver = places.of(Catalog.of(request).routed(request.tenant(), to));
                     return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
                 }))));
     }

@@ -35,11 +35,12 @@ final class SpreadOpening {
         }
         Route home = Route.of(tenant, text);
         Command<Wallets> reserve = new PrefixCommand.ReservePrefix(tenant, text);
-        return Read.good(new Verb.Intent<>(home, reserve, Optional.empty(), Optional.of(first -> partitions -> {
-            SpreadPrefix prefix = new SpreadPrefix(Wallets.name(tenant, text), 0, first, partitions);
-            return Plan.submit(home, reserve)
-                    .then(() -> Plan.submit(Route.shared(tenant), new PrefixCommand.SharePrefix(prefix)))
-                    .then(() -> Plan.submit(open));
-        })));
+        return Read.good(new Verb.Intent<>(
+                open.route(), open.command(), Optional.empty(), Optional.of(first -> partitions -> {
+                    SpreadPrefix prefix = new SpreadPrefix(Wallets.name(tenant, text), 0, first, partitions);
+                    return Plan.submit(home, reserve)
+                            .then(() -> Plan.submit(Route.shared(tenant), new PrefixCommand.SharePrefix(prefix)))
+                            .then(() -> Plan.submit(open));
+                })));
     }
 }
