@@ -158,7 +158,7 @@ public interface Fact {
             long hash = Hashes.hash64(bytes, start, length);
             byte[] body = Arrays.copyOfRange(bytes, source.position(), start + length);
             Fact fact = type == StepFacts.COMPACT || type == StepFacts.QUEUED
-                    ? StepFacts.compact(type, new Source(body), accountIds)
+                    ? StepFacts.compact(new Source(body), accountIds)
                     : one(type, new Source(body));
             if (fact instanceof Opened opened) {
                 accountIds.put(opened.handle(), opened.accountId());

@@ -34,7 +34,7 @@ final class StepFacts {
     }
 
     /** A step of a Saga, which names its own account by a handle of {@code accountIds}. */
-    static Fact compact(int type, Source source, Map<Long, String> accountIds) {
+    static Fact compact(Source source, Map<Long, String> accountIds) {
         int step = source.u8();
         long handle = source.u64();
         long posted = source.zigzag();
@@ -45,9 +45,7 @@ final class StepFacts {
         source.varint();
         int other = (int) source.varint();
         source.varint();
-        Fact.Wanted wanted = type == QUEUED
-                ? Fact.wanted(new Source(source.blob()))
-                : wanted(source, accountIds.getOrDefault(handle, ""));
+        Fact.Wanted wanted = wanted(source, accountIds.getOrDefault(handle, ""));
         if (step == 0) {
             return new Fact.Reserved(wanted, account);
         }

@@ -169,7 +169,7 @@ class WalletLayoutTest {
                         0,
                         new TransferRefused.Party(0, "alice"),
                         new TransferRefused.Party(0, "bob")));
-        samples.putAll(withoutMoney(metadata));
+        samples.putAll(withoutMoney());
         samples.putAll(crossings());
         samples.putAll(orders());
         samples.putAll(archival());
@@ -179,7 +179,7 @@ class WalletLayoutTest {
         return samples;
     }
 
-    private static Map<String, Event<Wallets>> withoutMoney(Metadata metadata) {
+    private static Map<String, Event<Wallets>> withoutMoney() {
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("CurrencyRegistered", new CurrencyEvent.CurrencyRegistered(2, 165, 3, "POINT", "Point"));
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));

@@ -2,7 +2,6 @@ package io.windlass.features.wallet.runs;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.features.wallet.ledger.Posting;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -11,13 +10,11 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A Saga of a batch has reserved its amount and joined an open run. It has the head of a {@link SagaStepped}, and then
- * the bytes that the run keeps: length u16 | transfer | payee 16. Readers get its {@code step}.
+ * A Saga of a batch has reserved its amount and joined an open run. It has the layout of {@link SagaStepped},
+ * so the {@code step} that is read from a log lacks the id of its payer.
  */
 @Message(value = SagaQueued.TYPE, format = 5)
 public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wallets> {
@@ -30,25 +27,18 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
 
     @Override
     public void write(Sink sink) {
-        SagaStepped.writeHead(sink.u8(SagaStepped.RESERVED), step.account().orElseThrow(), step.link());
-        step.voucher().write(sink);
-        sink.u128(step.payee());
+        new SagaStepped(step).write(sink);
     }
 
     static SagaQueued read(Source source) {
-        SourceStepped.Kind kind = SourceStepped.Kind.of(source.u8());
-        Posting payer = SagaStepped.readAccount(source);
-        Link link = SagaStepped.readLink(source);
-        Voucher voucher = Voucher.read(source);
-        return new SagaQueued(new SourceStepped(
-                kind, 0, link, payer.handle(), Optional.of(payer), source.u128(), voucher, List.of()));
+        return new SagaQueued((SourceStepped) SagaStepped.read(source).step());
     }
 
     @Override
     public void evolve(Wallets state, Moment moment) {
         state.crossings().runs().record(this, receiver(), 0, moment);
         state.post(step.account().orElseThrow(), moment.sequence());
-        RunTransfers.of(state).queue(state.nameOf(step.payer()), step, moment);
+        RunTransfers.of(state).queue(state.nameOf(step.payer()), expanded(state), moment);
     }
 
     @Override
@@ -77,8 +67,13 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
     }
 
     @Override
-    public Event<Wallets> expanded(Wallets state) {
-        return step;
+    public Event<Wallets> compact() {
+        return new SagaQueued(step.withPayerId(SagaStepped.NO_ID));
+    }
+
+    @Override
+    public SourceStepped expanded(Wallets state) {
+        return step.voucher().hasFrom() ? step : step.withPayerId(state.idBytesOf(step.payer()));
     }
 
     @Override
@@ -93,7 +88,7 @@ public record SagaQueued(SourceStepped step) implements WalletEvent, RunEvent<Wa
 
     @Override
     public Command<Wallets> cause(Wallets state) {
-        return step.cause(state);
+        return expanded(state).cause(state);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.windlass.features.wallet.runs;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.LittleEndian;
+import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.StagedSteps;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -23,6 +24,7 @@ public final class SagaReplay {
     private final Wallets state;
     private final OpenRuns runs;
     private final StagedSteps stages;
+    private final Sink opened = new Sink(0);
     private final EncodedStep[] steps = new EncodedStep[EncodedEvents.CAPACITY];
 
     /** The place of each event among the steps, or {@link #OTHER}. */
@@ -38,6 +40,9 @@ public final class SagaReplay {
         private int here;
         private int other;
         private int transferAt;
+        private int idEnd;
+        private int textsAt;
+        private int textsEnd;
         private int payeeAt;
         private int tenant;
         private int currency;
@@ -63,22 +68,24 @@ public final class SagaReplay {
         /** False if the event has to be decoded. */
         boolean read(int type, Source body, byte[] frame) {
             readHead(body);
-            if (type == SagaQueued.TYPE) {
-                transferAt = body.skip(body.u16());
-                payeeAt = body.position();
-                return true;
-            }
             transferAt = body.skip((int) body.varint());
-            int textsAt = body.skip((int) body.varint());
-            if (kind == SagaStepped.RESERVED || Voucher.isReversal(frame, transferAt, textsAt)) {
+            idEnd = body.position();
+            textsAt = body.skip((int) body.varint());
+            textsEnd = body.position();
+            if ((kind == SagaStepped.RESERVED && type != SagaQueued.TYPE)
+                    || Voucher.isReversal(frame, transferAt, textsAt)) {
                 return false;
             }
             tenant = (int) body.varint();
             currency = (int) body.varint();
             amount = body.varint();
+            payeeAt = body.position();
+            if (kind == SagaStepped.RESERVED) {
+                return true;
+            }
             int rejection = 0;
             if (kind == SagaStepped.SETTLED) {
-                payeeAt = body.skip(RunTransfers.NAME_BYTES);
+                body.skip(RunTransfers.NAME_BYTES);
                 rejection = body.u8();
                 begun = body.varint();
                 body.skip(Long.BYTES);
@@ -142,7 +149,14 @@ public final class SagaReplay {
     private void queue(EncodedStep step, Id128 payer, byte[] frame, Moment moment) {
         state.crossings().runs().record(step.other, moment.sequence(), 0, 1);
         Id128 id = pair(frame, step.transferAt + Voucher.ID_AT);
-        runs.add(payer, id, step.other, moment, frame, step.transferAt, step.payeeAt + RunTransfers.NAME_BYTES);
+        opened.clear();
+        opened.raw(frame, step.transferAt, step.idEnd)
+                .u32(step.tenant)
+                .u16(step.currency)
+                .u64(step.amount);
+        opened.blob(state.idBytesOf(step.handle)).raw(frame, step.textsAt + Short.BYTES, step.textsEnd);
+        opened.raw(frame, step.payeeAt, step.payeeAt + RunTransfers.NAME_BYTES);
+        runs.add(payer, id, step.other, moment, opened.array(), 0, opened.length());
     }
 
     private void credit(EncodedStep step, Moment moment) {

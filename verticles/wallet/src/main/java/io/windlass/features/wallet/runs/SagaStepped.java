@@ -38,7 +38,7 @@ public record SagaStepped(RunEvent<Wallets> step) implements WalletEvent, Linked
 
     static final int RESERVED = 0;
     static final int SETTLED = 1;
-    static final int CREDITED = 2;
+    private static final int CREDITED = 2;
 
     @Override
     public int type() {
@@ -70,23 +70,19 @@ public record SagaStepped(RunEvent<Wallets> step) implements WalletEvent, Linked
     }
 
     private static void write(Sink sink, Posting account, Link link, Voucher voucher) {
-        writeHead(sink, account, link);
-        voucher.writeCompact(sink);
-    }
-
-    static void writeHead(Sink sink, Posting account, Link link) {
         sink.u64(account.handle())
                 .zigzag(account.posted())
                 .varint(account.held())
                 .varint(account.incoming());
         account.skips().write(sink.varint(account.previous()).u8(account.levels()), account.levels());
         sink.varint(link.here()).varint(link.other()).varint(link.previous());
+        voucher.writeCompact(sink);
     }
 
     static SagaStepped read(Source source) {
         int step = source.u8();
         Optional<Posting> account = Optional.of(readAccount(source));
-        Link link = readLink(source);
+        Link link = new Link((int) source.varint(), (int) source.varint(), source.varint());
         Voucher voucher = Voucher.readCompact(source);
         if (step == CREDITED) {
             return new SagaStepped(
@@ -99,11 +95,7 @@ public record SagaStepped(RunEvent<Wallets> step) implements WalletEvent, Linked
                 SourceStepped.Kind.of(step), code, link, account.get().handle(), account, payee, voucher, marks));
     }
 
-    static Link readLink(Source source) {
-        return new Link((int) source.varint(), (int) source.varint(), source.varint());
-    }
-
-    static Posting readAccount(Source source) {
+    private static Posting readAccount(Source source) {
         long handle = source.u64();
         long posted = source.zigzag();
         long held = source.varint();

@@ -94,6 +94,10 @@ public final class Voucher {
         return LittleEndian.u64(bytes, body + AMOUNT_AT);
     }
 
+    boolean hasFrom() {
+        return LittleEndian.u16(bytes, body + FROM_AT) > 0;
+    }
+
     /** A copy with another text as the id of the source account. */
     Voucher withFrom(byte[] id) {
         return withText(body + FROM_AT, id);

@@ -41,7 +41,7 @@ public final class StepSamples {
                 "SagaStepped-settled",
                 new SourceStepped(Kind.SETTLED, 6, LINK, 0x33, ACCOUNT, payee, VOUCHER, marks).compact());
         samples.put("SagaStepped-credited", atDestination(Demand.CREDIT, 0).compact());
-        samples.put("SagaQueued", new SagaQueued(atSource(Kind.RESERVED, 0, 0)));
+        samples.put("SagaQueued", new SagaQueued(atSource(Kind.RESERVED, 0, 0)).compact());
         return samples;
     }
 
