@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions lose no write on keys that 0.4.0 has spread, or whose braces made it store its rule. */
+@Tag("release")
 @Tag("upgrades")
 class SpreadKeysIT {
     @TempDir

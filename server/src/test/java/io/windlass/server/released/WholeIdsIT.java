@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A split in format 5 spreads the users and businesses that 0.4.0 has kept together by the text before their colon. */
+@Tag("release")
 @Tag("upgrades")
 class WholeIdsIT {
     private static final List<String> PATHS = IntStream.range(0, 24)
