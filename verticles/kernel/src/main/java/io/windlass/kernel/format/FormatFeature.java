@@ -52,12 +52,7 @@ public final class FormatFeature implements SplittableFeature<Formats> {
     @Override
     public List<RowType<?>> tables() {
         return List.of(
-                Formats.ROWS,
-                StagedChain.ChainProgress.ROWS,
-                StagedChain.ChainPart.ROWS,
-                SplitState.ROWS,
-                Forks.TABLE,
-                Forks.STARTS);
+                Formats.ROWS, StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS, SplitState.ROWS, Forks.TABLE);
     }
 
     @Override
@@ -73,8 +68,7 @@ public final class FormatFeature implements SplittableFeature<Formats> {
                 StagedChain.EndChain.class,
                 SplitState.MarkSplit.class,
                 SplitState.InspectSplit.class,
-                SplitState.Divide.class,
-                MarkFresh.class);
+                SplitState.Divide.class);
     }
 
     @Override
@@ -84,8 +78,7 @@ public final class FormatFeature implements SplittableFeature<Formats> {
                 StagedChain.ChainStaged.class,
                 StagedChain.ChainEnded.class,
                 SplitState.SplitMarked.class,
-                SplitState.Divided.class,
-                MarkFresh.FreshMarked.class);
+                SplitState.Divided.class);
     }
 
     @Override
@@ -96,7 +89,7 @@ public final class FormatFeature implements SplittableFeature<Formats> {
     @Override
     public Division<Formats> division() {
         return new Division<Formats>()
-                .copied(Formats.ROWS, SplitState.ROWS, Forks.TABLE, Forks.STARTS)
+                .copied(Formats.ROWS, SplitState.ROWS, Forks.TABLE)
                 .drained(StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS);
     }
 }

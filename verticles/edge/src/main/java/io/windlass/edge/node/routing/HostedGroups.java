@@ -146,11 +146,7 @@ final class HostedGroups {
 
     /** The group that a feature lives in, or {@link HostedGroup#NONE}. */
     HostedGroup home(Feature<?> feature) {
-        return named(feature.group());
-    }
-
-    HostedGroup named(String group) {
-        return groups.getOrDefault(group, HostedGroup.NONE);
+        return groups.getOrDefault(feature.group(), HostedGroup.NONE);
     }
 
     /**
