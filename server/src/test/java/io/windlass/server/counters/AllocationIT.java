@@ -17,57 +17,60 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The bytes that a real node allocates. One request is in flight at a time, so frames have a fixed size. */
+/**
+ * The bytes that a real node allocates. One request is in flight at a time, so frames have a fixed size. Each test has
+ * its own node, so that it counts no background work of another.
+ */
 class AllocationIT {
     private static final int BATCH = 1_000;
     private static final int PIPELINE = 16;
-    private static final int BINARY_PORT = FreePort.next();
-    private static final int REDIS_PORT = FreePort.next();
-    private static final NodeThreads THREADS = new NodeThreads();
+    private final int binaryPort = FreePort.next();
+    private final int redisPort = FreePort.next();
+    private final NodeThreads threads = new NodeThreads();
 
-    private static LocalNode node;
-    private static Client client;
+    private LocalNode node;
+    private Client client;
 
-    @BeforeAll
-    static void start(@TempDir Path data) throws Exception {
-        node = THREADS.start(
-                data, "binary.port=" + BINARY_PORT, "resp.port=" + REDIS_PORT, "log.segment.bytes=33554432");
+    @BeforeEach
+    void start(@TempDir Path data) throws Exception {
+        node = threads.start(
+                data, "binary.port=" + binaryPort, "resp.port=" + redisPort, "log.segment.bytes=33554432");
         client = node.client();
         client.put("/v1/accounts/bank", Bodies.unstriped()).expect(201);
         client.put("/v1/accounts/shop", Bodies.account("customer")).expect(201);
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         node.close();
     }
 
     @Test
     void aTransferInABinaryBatch() throws Throwable {
-        try (BinaryBatches batches = new BinaryBatches(BINARY_PORT, "bank", "shop")) {
-            Cost.BINARY_TRANSFER_ALLOCATED.check(THREADS.allocated(40, () -> batches.send(BATCH)) / BATCH);
+        try (BinaryBatches batches = new BinaryBatches(binaryPort, "bank", "shop")) {
+            Cost.BINARY_TRANSFER_ALLOCATED.check(threads.allocated(40, () -> batches.send(BATCH)) / BATCH);
         }
     }
 
     @Test
     void aTransferInAJsonBatch() throws Throwable {
-        Cost.JSON_TRANSFER_ALLOCATED.check(THREADS.allocated(20, () -> sendBatch("")) / BATCH);
+        Cost.JSON_TRANSFER_ALLOCATED.check(threads.allocated(20, () -> sendBatch("")) / BATCH);
     }
 
     @Test
     void aTransferWithADescriptionInAJsonBatch() throws Throwable {
         String description = "\"description\":\"Invoice 1234, thank you\",";
-        Cost.DESCRIBED_TRANSFER_ALLOCATED.check(THREADS.allocated(12, () -> sendBatch(description)) / BATCH);
+        Cost.DESCRIBED_TRANSFER_ALLOCATED.check(threads.allocated(12, () -> sendBatch(description)) / BATCH);
     }
 
     @Test
     void aSingleTransferWithItsFrame() throws Throwable {
-        Cost.SINGLE_TRANSFER_ALLOCATED.check(THREADS.allocated(
+        Cost.SINGLE_TRANSFER_ALLOCATED.check(threads.allocated(
                 300, () -> client.post(Bodies.TRANSFER_PATH, transfer("")).expect(200)));
     }
 
@@ -76,8 +79,8 @@ class AllocationIT {
         List<String> commands = IntStream.range(0, PIPELINE)
                 .mapToObj(i -> "ZINCRBY board 7 user:" + i)
                 .toList();
-        try (Redis redis = new Redis(REDIS_PORT)) {
-            Cost.ZINCRBY_ALLOCATED.check(THREADS.allocated(200, () -> redis.send(commands)) / PIPELINE);
+        try (Redis redis = new Redis(redisPort)) {
+            Cost.ZINCRBY_ALLOCATED.check(threads.allocated(200, () -> redis.send(commands)) / PIPELINE);
             assertTrue(redis.send("ZSCORE board user:0").contains("1400"));
         }
     }
@@ -88,14 +91,14 @@ class AllocationIT {
         HttpRequest request = HttpRequest.newBuilder(client.base().resolve("/v1/events?from=now"))
                 .header("Accept", "text/event-stream")
                 .build();
-        try (BinaryBatches batches = new BinaryBatches(BINARY_PORT, "bank", "shop")) {
-            double alone = THREADS.allocated(12, () -> batches.send(BATCH));
+        try (BinaryBatches batches = new BinaryBatches(binaryPort, "bank", "shop")) {
+            double alone = threads.allocated(12, () -> batches.send(BATCH));
             try (Stream<String> lines = client.http()
                     .send(request, HttpResponse.BodyHandlers.ofLines())
                     .body()) {
                 Iterator<String> events = lines.filter(line -> line.startsWith("data:") && line.contains("shop"))
                         .iterator();
-                double streamed = THREADS.allocated(12, () -> {
+                double streamed = threads.allocated(12, () -> {
                     batches.send(BATCH);
                     for (int i = 0; i < BATCH; i++) {
                         events.next();
@@ -106,7 +109,7 @@ class AllocationIT {
         }
     }
 
-    private static void sendBatch(String members) {
+    private void sendBatch(String members) {
         String body = Stream.generate(() -> transfer(members))
                 .limit(BATCH)
                 .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
