@@ -7,17 +7,14 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdClaim;
-import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.standing.AccountKind;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
@@ -25,16 +22,10 @@ import java.util.Optional;
 /**
  * Opens an external or system account; the answer waits until every partition has its stripe.
  *
- * @param wish the member {@code striped}, which is honoured or refused
+ * @param isStriped whether the account has stripes, or gets them if it is new
  * @param first the number of the group's lowest partition
  */
-record StripedOpening(OpenAccount opening, Optional<Boolean> wish, Catalog catalog, int first)
-        implements Plan<Wallets> {
-    private static final Answer TOO_LATE = refusal("the account exists, and only a group with one partition can change"
-            + " whether it is striped: omit the member, or open another account and move the balance there");
-    private static final Answer TOO_MANY =
-            refusal("a cluster has at most " + Stripes.COUNT_MAX + " striped accounts: omit the member");
-
+record StripedOpening(OpenAccount opening, boolean isStriped, int first) implements Plan<Wallets> {
     /** The intent of an opening. A group of one partition runs its command, and any other one its plan. */
     static Verb.Intent<Wallets> of(Request request, OpenAccount opening) {
         String accountId = opening.accountId();
@@ -43,21 +34,18 @@ record StripedOpening(OpenAccount opening, Optional<Boolean> wish, Catalog catal
             return new Verb.Intent<>(route, opening);
         }
         Optional<Boolean> wish = request.find(WalletFields.STRIPED);
+        boolean isStriped = wish.orElse(true) || Catalog.isStriped(request, accountId);
         return new Verb.Intent<>(
                 route,
                 wish.isPresent() && request.writes(5) ? new ChooseStripes(opening, wish.get()) : opening,
                 Optional.empty(),
-                Optional.of(first -> new StripedOpening(opening, wish, Catalog.of(request), first)));
+                Optional.of(first -> new StripedOpening(opening, isStriped, first)));
     }
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        boolean isKnown = catalog.isStriped(name());
-        if (!isKnown && !wish.orElse(true)) {
+        if (!isStriped) {
             return submit(opening);
-        }
-        if (!isKnown && wish.isPresent() && catalog.striped().size() >= Stripes.COUNT_MAX) {
-            return Plan.refuse(TOO_MANY);
         }
         return submit(new StripingCommand.OpenStriped(opening, first, partitions))
                 .then(opened -> decided((Answer.Accepted) opened, partitions));
@@ -70,18 +58,12 @@ record StripedOpening(OpenAccount opening, Optional<Boolean> wish, Catalog catal
     private Step<Wallets, Answer> decided(Answer.Accepted accepted, int partitions) {
         boolean isNew = accepted.success() == Answer.Success.CREATED;
         Step<Wallets, Answer> alike = StripedChange.whenAlike(name(), partitions)
-                .then(account -> isNew || wish.orElse(account.hasStripes()) == account.hasStripes()
-                        ? Plan.done(new Answer.Accepted(accepted.success(), account.document()))
-                        : Plan.refuse(TOO_LATE));
+                .map(account -> new Answer.Accepted(accepted.success(), account.document()));
         // Without the mark, ids of the account are looked for in all partitions.
         return isNew ? submit(new ClaimIds(List.of(IdClaim.complete(name())))).transform(any -> alike) : alike;
     }
 
     private Id128 name() {
         return Wallets.name(opening.tenant(), opening.accountId());
-    }
-
-    private static Answer refusal(String detail) {
-        return new Malformed(FieldType.INVALID_FIELD, WalletFields.STRIPED.name(), detail);
     }
 }

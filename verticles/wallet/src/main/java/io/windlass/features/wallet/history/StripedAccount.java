@@ -94,10 +94,6 @@ public final class StripedAccount {
                 && stripes.stream().allMatch(one -> one.equals(stripes.get(0)) && one.partitions() == stripes.size());
     }
 
-    public boolean hasStripes() {
-        return !stripes.isEmpty();
-    }
-
     /** The account as clients see it. */
     public Document document() {
         AccountDocument account = home.orElseThrow();

@@ -58,11 +58,11 @@ class StripeTest {
     }
 
     @Test
-    void aChoiceOfStripesThatComesTooLateIsRefused() {
+    void aChoiceOfStripesThatComesTooLateGetsTheAccountAsItIs() {
         wallet.open("old", "external", "striped", false);
 
-        has(wallet.open("old", "external", "striped", true), "invalid-field", "striped");
-        has(wallet.open("bank", "external", "striped", false), "invalid-field", "striped");
+        assertEquals(wallet.read("old", ""), wallet.open("old", "external", "striped", true));
+        has(wallet.open("bank", "external", "striped", false), "DONE", "'stripes':4");
         has(wallet.open("old", "external", "striped", false), "DONE");
         has(wallet.open("bank", "external", "striped", true), "DONE", "'stripes':4");
     }
