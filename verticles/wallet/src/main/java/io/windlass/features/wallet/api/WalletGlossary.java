@@ -36,6 +36,7 @@ public final class WalletGlossary {
                     that bring it, or both; all also stops the captures of its holds.
                     data: What has happened.
                     entries: The movements of money, oldest first.
+                    estimated: True if money between partitions may count on one side only; otherwise absent.
                     event: The event that made the balance what it is.
                     events: The events, oldest first.
                     edition: The edition of ISO 4217 that the list began with.

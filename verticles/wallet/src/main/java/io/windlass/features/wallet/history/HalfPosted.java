@@ -74,6 +74,13 @@ final class HalfPosted {
                 .then(all -> transit.isEmpty() ? Plan.done(Map.of()) : readOn());
     }
 
+    /** After {@link #find}: whether checksums prove the result, nothing had crossed, or all logs were read whole. */
+    boolean isExact() {
+        return hasChecksums
+                || transit.isEmpty()
+                || frontiers.values().stream().allMatch(frontier -> frontier.sinceNanos == 0);
+    }
+
     private Step<Wallets, Answer> read(int index, long last) {
         return Plan.read(
                         Route.at(index),

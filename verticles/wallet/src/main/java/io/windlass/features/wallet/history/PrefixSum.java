@@ -91,17 +91,22 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
             @Property List<CurrencySum> sums,
 
             @Property(type = EventCut.Text.class, example = "1:5,2:44")
-            String cut) implements RecordDocument {}
+            String cut,
+
+            @Property(example = "true", omitted = true) Optional<Boolean> estimated)
+            implements RecordDocument {}
 
     /** With {@code pairsSides}, a movement that one partition has posted counts in the other one too. */
     Plan<Wallets> plan(boolean pairsSides) {
-        return partitions -> Plan.readAll(partitions, this)
-                .then(parts -> pairsSides && partitions > 1
-                        ? new HalfPosted(this, parts).find().map(open -> answer(parts, open))
-                        : Plan.done(answer(parts, Map.of())));
+        return partitions -> Plan.readAll(partitions, this).then(parts -> {
+            HalfPosted search = new HalfPosted(this, parts);
+            return pairsSides && partitions > 1
+                    ? search.find().map(open -> answer(parts, open, search.isExact()))
+                    : Plan.done(answer(parts, Map.of(), partitions == 1));
+        });
     }
 
-    private static Answer answer(List<Part> parts, Map<CrossingScan.Parties, BigInteger> halfPosted) {
+    private static Answer answer(List<Part> parts, Map<CrossingScan.Parties, BigInteger> halfPosted, boolean isExact) {
         Map<Currency, Totals> all = new TreeMap<>(Comparator.comparing(Currency::code));
         parts.forEach(part -> part.sums.forEach((money, sum) -> all.merge(money, sum, Totals::plus)));
         halfPosted.forEach((parties, amount) -> {
@@ -113,7 +118,8 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
         });
         return Answer.done(new Sums(
                 all.keySet().stream().map(money -> all.get(money).shown(money)).toList(),
-                parts.stream().map(part -> part.moment.position()).distinct().collect(Collectors.joining(","))));
+                parts.stream().map(part -> part.moment.position()).distinct().collect(Collectors.joining(",")),
+                isExact ? Optional.empty() : Optional.of(true)));
     }
 
     @Override

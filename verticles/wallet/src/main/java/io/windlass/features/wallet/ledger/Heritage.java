@@ -118,7 +118,7 @@ public final class Heritage {
         IntStream.range(0, Slots.COUNT)
                 .filter(slot -> keeper(fork, parent, slot) == sibling)
                 .forEach(leaving::set);
-        state.crossings().checksums().begin(fork.partition());
+        state.crossings().checksums().divide(parent, fork.partition());
         departed.reserve();
         for (long number = 1; number <= state.accountCount(); number++) {
             long handle = state.handleAt(number);

@@ -48,8 +48,16 @@ public final class TransitChecksums {
         return rows.count() == 0 || hasBegun(partition);
     }
 
+    /** Called before a split books anything. A parent without bookings stays whole. */
+    void divide(int parent, int child) {
+        if (rows.count() == 0) {
+            begin(parent);
+        }
+        begin(child);
+    }
+
     /** Called while the partition has booked nothing. */
-    void begin(int partition) {
+    private void begin(int partition) {
         if (Formats.isReached(source, 5)) {
             rows.put(beginning(partition));
         }

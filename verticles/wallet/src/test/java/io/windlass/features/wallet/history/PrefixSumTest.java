@@ -2,10 +2,12 @@ package io.windlass.features.wallet.history;
 
 import static io.windlass.features.wallet.PartitionedWallet.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.features.wallet.accounts.CurrencyCommand;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
+import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,6 +152,27 @@ class PrefixSumTest {
                     .toList();
             has(sum("user-", "cut", String.join(",", cut)), "'posted':'400.00'");
         }
+    }
+
+    @Test
+    void aSumOverBookingsWithoutChecksumsSaysThatItIsAnEstimateUntilASplit() {
+        // An earlier format leaves a clearing account without a checksum.
+        wallet.at(2).tables().decided().rows(Transit.ROWS).put(new Transit(3, 1, 0, 0, 0));
+        letShopsTrade();
+        has(sum("shop-"), "'posted':'400.00'", "'estimated':true");
+
+        wallet.split();
+        assertFalse(sum("shop-").contains("estimated"));
+    }
+
+    @Test
+    void aSumStaysExactAfterTheSplitOfAPartitionThatHadBookedNothing() {
+        letShopsTrade();
+        String before = sum("shop-");
+        wallet.split();
+
+        assertFalse(before.contains("estimated"));
+        assertEquals(before, sum("shop-", "cut", before.replaceAll(".*\"cut\":\"([^\"]+).*", "$1")));
     }
 
     private void letShopsTrade() {
