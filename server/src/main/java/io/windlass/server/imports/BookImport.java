@@ -179,19 +179,30 @@ public final class BookImport {
      */
     private String account(String name, String currency) throws IOException {
         if (!currencies.containsKey(name)) {
-            String path = ApiForms.accountPath(name);
-            JsonObject opening = JsonObject.of("currency", currency, "kind", "external");
-            if (name.contains(":")) {
-                opening.put("affinity", true);
-            }
-            Optional<JsonObject> found = node.get(path);
-            JsonObject account = found.isPresent() ? found.get() : node.send("PUT", path, opening);
+            Optional<JsonObject> found = node.get(ApiForms.accountPath(name));
+            JsonObject account = found.isPresent() ? found.get() : open(name, currency);
             currencies.put(name, account.getString("currency"));
             if (account.getString("kind").equals("customer")) {
                 customers.add(name);
             }
         }
         return currencies.get(name).equals(currency) ? name : account(name + ":" + currency, currency);
+    }
+
+    /** A prefix that spreads refuses affinity. */
+    private JsonObject open(String name, String currency) throws IOException {
+        String path = ApiForms.accountPath(name);
+        JsonObject opening = JsonObject.of("currency", currency, "kind", "external");
+        if (name.contains(":")) {
+            opening.put("affinity", true);
+            JsonObject answer =
+                    node.exchange("PUT", path, NodeApi.JSON, opening.toBuffer()).json();
+            if (answer.containsKey("kind")) {
+                return answer;
+            }
+            opening.put("affinity", !"invalid-field".equals(answer.getString("code")));
+        }
+        return node.send("PUT", path, opening);
     }
 
     private void send(List<Sending> batch, PrintStream err) throws IOException {

@@ -99,6 +99,24 @@ class BankIdsIT {
         assertEquals(1, demo.done().json().getInteger("known"));
     }
 
+    @Test
+    void theImportAndTheDemoOpenAccountsOfASpreadPrefixAndGiveANewOneAffinity() throws IOException {
+        String opening = "{\"currency\":\"EUR\",\"affinity\":%s}";
+        server.client().put("/v1/accounts/users:0", opening.formatted(false)).expect(201);
+
+        run("users:1", HEADING + "2026-01-03,Inn,-20,,T2").done();
+        Path file = Files.writeString(directory.resolve("demo.csv"), "shops:1,users:2,3.00,EUR,1\n");
+        VerbRun.of("demo", "--target=" + server.client().base(), file.toString())
+                .done();
+
+        assertPosted("users:1", "-20.00");
+        assertPosted("users:2", "3.00");
+        server.client()
+                .put("/v1/accounts/expenses:new", opening.formatted(true))
+                .expect(201);
+        server.client().put("/v1/accounts/shops:new", opening.formatted(true)).expect(201);
+    }
+
     private static void assertPosted(String account, String amount) {
         Await.untilAsserted(() -> server.client().get("/v1/accounts/" + account).has("/posted", amount));
     }
