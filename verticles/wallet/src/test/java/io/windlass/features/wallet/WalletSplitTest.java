@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.history.SplitSample;
 import io.windlass.features.wallet.ledger.AccountRow;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
@@ -19,6 +20,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.table.Tables;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -116,6 +118,24 @@ class WalletSplitTest {
 
         has(one.read("bank", ""), "'stripes':2");
         has(one.open("fees", "system"), "'stripes':2");
+    }
+
+    @Test
+    void aDryRunCountsTheTransfersOfAnAccountThatGetsNoStripesAsCrossing() {
+        PartitionedWallet one = new PartitionedWallet(1);
+        one.open(in(1), "external");
+        one.open(in(4), "customer");
+        one.transfer("t", in(1), in(4), "1.00");
+        List<Long> crossing = new ArrayList<>();
+        one.at(1).ask(new SplitSample(2).into(traffic -> crossing.add(traffic.crossing())));
+        for (int i = 0; i < 512; i++) {
+            one.open("card-" + i, "external");
+            one.act("card-" + i, "freeze", "direction", "credit");
+            one.act("card-" + i, "unfreeze");
+        }
+        one.at(1).ask(new SplitSample(2).into(traffic -> crossing.add(traffic.crossing())));
+
+        assertEquals(List.of(0L, 1L), crossing);
     }
 
     @Test

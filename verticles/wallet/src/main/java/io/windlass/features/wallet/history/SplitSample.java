@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** Counts the newest transfers of a partition, and those that would cross in a group of so many {@code partitions}. */
 public record SplitSample(int partitions) implements Lookup<Wallets, Division.Traffic> {
@@ -50,22 +51,20 @@ public record SplitSample(int partitions) implements Lookup<Wallets, Division.Tr
                         .flatMap(List::stream)
                         .map(Movement::transfer)
                         .toList();
+        Set<Long> due = partitions == 2 ? Set.copyOf(state.stripes().due(state)) : Set.of();
+        Predicate<Id128> isStriped = name -> state.stripes().has(name) || due.contains(state.handleOf(name));
         return new Division.Traffic(
                 transfers.size(),
-                transfers.stream().filter(one -> crosses(state, one)).count());
+                transfers.stream().filter(one -> crosses(state, one, isStriped)).count());
     }
 
-    private boolean crosses(Wallets state, Transfer transfer) {
+    private boolean crosses(Wallets state, Transfer transfer, Predicate<Id128> isStriped) {
         Route both = Route.of(
                 transfer.tenant(),
                 state.prefixes.routed(transfer.tenant(), transfer.from().text()),
                 state.prefixes.routed(transfer.tenant(), transfer.to().text()));
         return both.partition(partitions).isEmpty()
-                && !isStriped(state, transfer.from().name())
-                && !isStriped(state, transfer.to().name());
-    }
-
-    private boolean isStriped(Wallets state, Id128 name) {
-        return state.stripes().has(name) || (partitions == 2 && state.stripes().isDue(state, state.handleOf(name)));
+                && !isStriped.test(transfer.from().name())
+                && !isStriped.test(transfer.to().name());
     }
 }

@@ -58,6 +58,7 @@ public final class Stripes {
     private final Records<Id128, Stripe> stripes;
     private final Records<Id128, Closing> closings;
     private final Rows<NamedRow> handles;
+    private final Rows<AccountRow> accounts;
     private final SortedRecords<StripeLock> locksByEnd;
     private final Records<Id128, StripeLock> locks;
     private final Prefixes prefixes;
@@ -69,6 +70,7 @@ public final class Stripes {
         this.locks = StripeLock.ROWS.in(source);
         this.locksByEnd = locks.sortedBy(StripeLock::untilNanos);
         this.handles = source.rows(HANDLES);
+        this.accounts = source.rows(AccountRow.ROWS);
     }
 
     /** The id whose partition runs a transfer from a striped account. */
@@ -185,8 +187,18 @@ public final class Stripes {
         }
     }
 
-    /** Whether the split of a lone partition stripes an account, if there is room. */
-    public boolean isDue(Wallets state, long handle) {
+    /** The accounts that the split of a lone partition stripes. Half of the room stays for later ones. */
+    public List<Long> due(Wallets state) {
+        return LongStream.rangeClosed(1, state.accountCount())
+                .map(state::handleAt)
+                .filter(handle -> isDue(state, handle))
+                .boxed()
+                .sorted(Comparator.comparingLong(handle -> -accounts.word(handle, AccountRow.VERSION)))
+                .limit(COUNT_MAX / 2)
+                .toList();
+    }
+
+    private boolean isDue(Wallets state, long handle) {
         AccountView account = state.debited();
         return state.view(handle, account)
                 && !account.isCustomer()
@@ -197,7 +209,7 @@ public final class Stripes {
 
     /**
      * Stripes accounts before a lone partition divides its rows. Only then does every partition inherit all their ids
-     * and the sums of their reversals. Half of the room stays for later accounts.
+     * and the sums of their reversals.
      */
     public static void begin(Wallets state, TableSource source, Fork fork) {
         if (fork.partitions() != 2 || !Formats.isReached(source, 5)) {
@@ -205,15 +217,7 @@ public final class Stripes {
         }
         Stripes all = state.stripes();
         Moment divided = new Moment(fork.partition(), fork.sequence() + 1, 0);
-        List<Long> busiest = LongStream.rangeClosed(1, state.accountCount())
-                .map(state::handleAt)
-                .filter(handle -> all.isDue(state, handle))
-                .boxed()
-                .sorted(Comparator.comparingLong(
-                        handle -> -source.rows(AccountRow.ROWS).word(handle, AccountRow.VERSION)))
-                .limit(COUNT_MAX / 2)
-                .toList();
-        for (long handle : busiest) {
+        for (long handle : all.due(state)) {
             Id128 name = state.nameOf(handle);
             all.keep(new Stripe(name, handle, fork.first(), fork.partitions(), 1), handle);
             state.decide(IdClaim.complete(name).row(divided));
