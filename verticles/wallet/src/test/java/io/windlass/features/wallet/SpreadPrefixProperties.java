@@ -22,6 +22,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Accounts named like {@code users:17:main} that were opened without affinity. */
 class SpreadPrefixProperties {
@@ -65,6 +67,37 @@ class SpreadPrefixProperties {
         wallet.submit(PartitionedWallet.home("users"), new PrefixCommand.ReservePrefix(0, "users:"));
         assertRefused(wallet, "users:new", true, "spread");
         withUsers(wallet).checkRest();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4})
+    void anIdThatWasRefusedBeforeThePrefixSpreadStaysRefused(int partitions) {
+        PartitionedWallet wallet = withBanks(partitions);
+        for (String user : USERS.values()) {
+            has(wallet.transfer("t", user, "fees", "1.00"), "source-not-found");
+            has(wallet.hold("h", user, "", "1.00"), "source-not-found");
+            has(wallet.finish("g", leg(user, "fees"), leg(user, "bank")), "source-not-found");
+            has(wallet.transfer(user, "bank", user, "1.00"), "destination-not-found");
+        }
+        wallet.split();
+        withUsers(wallet).split();
+        for (String user : USERS.values()) {
+            has(wallet.open(user, "customer", "affinity", false), "DONE");
+            has(wallet.transfer("t", user, "fees", "1.00"), "source-not-found");
+            has(
+                    wallet.call(
+                            "GET /v1/transfers/{transaction_id}", Map.of("transaction_id", "t", "from_account", user)),
+                    "source-not-found");
+            wallet.hold("h", user, "", "1.00");
+            wallet.finish("g", leg(user, "fees"), leg(user, "bank"));
+            wallet.transfer(user, "bank", user, "1.00");
+            wallet.stands(user, "10.00", "0.00", "0.00");
+        }
+        wallet.checkRest();
+    }
+
+    private static Map<String, Object> leg(String from, String to) {
+        return Map.of("from_account", from, "to_account", to, "amount", "1.00", "currency", "USD");
     }
 
     @Test

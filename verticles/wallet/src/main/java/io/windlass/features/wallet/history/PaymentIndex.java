@@ -5,8 +5,10 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldAcross;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldGroup;
+import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.IdClaim;
@@ -27,7 +29,8 @@ import java.util.Optional;
 
 /**
  * Lists the payments of each reference, and of each id that the ids of the accounts do not lead to: a payment of an
- * unknown payer, and a capture for which no claim is left. Other payments cost nothing here.
+ * unknown payer, and a capture for which no claim is left. It also lists the refusals of a payer whose prefix may
+ * yet spread. Other payments cost nothing here.
  */
 public final class PaymentIndex {
     private PaymentIndex() {}
@@ -39,6 +42,10 @@ public final class PaymentIndex {
 
     static Id128 ofId(int tenant, Id128 id) {
         return Hashes.sha256Of128(new Sink(0).text("id").u32(tenant).u128(id).toBytes());
+    }
+
+    public static Id128 ofMissingPayer(Id128 name) {
+        return Hashes.sha256Of128(new Sink(0).text("payer").u128(name).toBytes());
     }
 
     /** Adds the event that lists the payment of a command, if it needs one. */
@@ -53,13 +60,23 @@ public final class PaymentIndex {
             Hold.Id hold = capture.target().key();
             IdClaim claim = new IdClaim(hold.account(), capture.id().value(), hold.scope(), moment.partition());
             return new Payment(capture.target().tenant(), claim.owner(), claim.id(), capture.note())
-                    .list(ClaimIds.ofCapture(claim, state).claims().isEmpty(), logged, state);
+                    .list(ClaimIds.ofCapture(claim, state).claims().isEmpty(), false, logged, state);
+        }
+        if ((request instanceof HoldAcross across ? across.hold() : request) instanceof PlaceHold hold) {
+            Transfer order = hold.order();
+            return new Payment(order.tenant(), order.from().name(), order.id().value(), Note.NONE)
+                    .list(false, mayMove(order, state), logged, state);
         }
         return firstLeg(request)
                 .map(leg -> new Payment(
                                 leg.tenant(), leg.from().name(), leg.id().value(), leg.note())
-                        .list(state.handleOf(leg.from().name()) == 0, logged, state))
+                        .list(state.handleOf(leg.from().name()) == 0, mayMove(leg, state), logged, state))
                 .orElse(outcome);
+    }
+
+    private static boolean mayMove(Transfer leg, Wallets state) {
+        return state.handleOf(leg.from().name()) == 0
+                && state.prefixes.maySpread(leg.tenant(), leg.from().text());
     }
 
     private static Optional<Transfer> firstLeg(Command<Wallets> command) {
@@ -79,11 +96,14 @@ public final class PaymentIndex {
     }
 
     private record Payment(int tenant, Id128 scope, Id128 id, Note note) {
-        Outcome<Wallets> list(boolean byId, Outcome.Logged<Wallets> logged, Wallets state) {
+        Outcome<Wallets> list(boolean byId, boolean byPayer, Outcome.Logged<Wallets> logged, Wallets state) {
             List<Id128> names = new ArrayList<>();
             note.reference().ifPresent(reference -> names.add(ofReference(tenant, reference)));
             if (byId) {
                 names.add(ofId(tenant, id));
+            }
+            if (byPayer) {
+                names.add(ofMissingPayer(scope));
             }
             if (names.isEmpty()
                     || state.lists().last(names.get(0)).filter(this::isAt).isPresent()) {

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.split.Forks;
@@ -24,10 +25,12 @@ public final class Prefixes {
 
     private final Optional<Records<Id128, SpreadPrefix>> rows;
     private final Forks forks;
+    private final TableSource source;
 
     public Prefixes(TableSource source) {
         this.rows = source.foreignRows(SpreadPrefix.ROWS).map(present -> SpreadPrefix.ROWS.in(source));
         this.forks = new Forks(source);
+        this.source = source;
     }
 
     public static Malformed refusal(String detail) {
@@ -56,6 +59,11 @@ public final class Prefixes {
 
     public boolean spreads(Id128 prefix) {
         return rows().find(prefix).filter(row -> row.change() > 0).isPresent();
+    }
+
+    /** Whether a missing account may yet be opened in another partition than that of its prefix. */
+    public boolean maySpread(int tenant, String accountId) {
+        return accountId.contains(":") && partitionOf(tenant, accountId).isEmpty() && Formats.isReached(source, 5);
     }
 
     /** The text whose slot is that of an account. */
