@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers while partitions are away or late; T numbers name the ledger's protocol tests. */
 class OutageTest {
@@ -71,6 +73,16 @@ class OutageTest {
 
         has(wallet.transfer("t-1", in(1), in(2), "1.00"), "'to_balance':'11.00'");
         has(wallet.transfer("t-60", in(1), in(2), "1.00"), "'to_balance':'12.00'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST /v1/transfers", "POST /v1/wallet/balance-transfer"})
+    void aTransferIsPendingUntilItsReceiverAnswers(String route) {
+        has(wallet.call(route, order("t", in(1), in(2), "1.00")), "'status':'PENDING'");
+
+        rest("9.00", "11.00");
+
+        has(wallet.call(route, order("t", in(1), in(2), "1.00")), "'status':'SUCCEEDED'");
     }
 
     /** T23, T35: the backlog for one partition is bounded. */
