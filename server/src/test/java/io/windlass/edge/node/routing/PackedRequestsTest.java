@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,25 @@ class PackedRequestsTest {
         }
     }
 
+    @Test
+    void aTransferToAStuckPartitionIsPendingOnEveryNode() throws Exception {
+        try (JoinedCluster cluster = start(5, TimeUnit.SECONDS.toNanos(4))) {
+            cluster.group(2).stick();
+
+            List<CompletableFuture<Got>> answers = Stream.of("a", "b")
+                    .map(node -> cluster.node(node)
+                            .client()
+                            .startPost(Bodies.TRANSFER_PATH, Bodies.transfer(ANN, FAR, "1.00", node)))
+                    .toList();
+
+            answers.forEach(one -> one.join().expect(202).has("/status", "PENDING"));
+            assertTrue(cluster.peers.forms.contains(RequestHeader.Form.ITEMS));
+            cluster.group(2).lead("c");
+            Client http = cluster.node("a").client();
+            Await.until(() -> http.get("/v1/accounts/" + ANN).at("/posted").equals("-2.00"));
+        }
+    }
+
     private static Map<String, Reply> inOneTurn(JoinedNode node, List<String> bodies) {
         SingleRequests<?> singles = singles(JoinedNode.FEATURES.get(0), node);
         Map<String, Reply> replies = new ConcurrentHashMap<>();
@@ -161,8 +181,11 @@ class PackedRequestsTest {
 
     /** The nodes forward as in {@code format}, and no command times out. */
     private JoinedCluster start(int format) throws Exception {
-        JoinedCluster cluster =
-                new JoinedCluster(Files.createTempDirectory(directory, ""), 2, TimeUnit.HOURS.toNanos(1));
+        return start(format, TimeUnit.HOURS.toNanos(1));
+    }
+
+    private JoinedCluster start(int format, long waitNanos) throws Exception {
+        JoinedCluster cluster = new JoinedCluster(Files.createTempDirectory(directory, ""), 2, waitNanos);
         cluster.node("a").raiseFormat(1);
         cluster.node("a").raiseFormat(2);
         List.of("a", "b").forEach(node -> cluster.node(node).service.format().reached(format));
