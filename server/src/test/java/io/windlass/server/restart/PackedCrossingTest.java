@@ -18,6 +18,7 @@ import io.windlass.kernel.channel.RunFeature;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.feature.PackedFeature;
 import io.windlass.kernel.feature.contract.KnownTable;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.OutgoingRun;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.Run;
@@ -27,9 +28,12 @@ import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +108,22 @@ class PackedCrossingTest {
         assertEquals(runs.get(1).last(), wallet.received(Run.empty(1)));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nothingOvertakesATransferThatIsLeftToARetry(boolean staysPacked) {
+        wallet.packBehindUnreadReceiver("ann>bob", "bob>bank", "cat>ann", "dan>bank");
+
+        wallet.decide(staysPacked);
+
+        assertEquals(
+                List.of(0, 1, 2, 3),
+                IntStream.range(0, 5)
+                        .filter(i -> wallet.packed.unavailable(i).isPresent())
+                        .boxed()
+                        .toList());
+        assertEquals(0, wallet.u16(4, ResultLayout.CODE_AT));
+    }
+
     private static final class Wallet<S extends ChannelState> {
         private final RunFeature<S> feature;
         private final Machine machine;
@@ -126,10 +146,40 @@ class PackedCrossingTest {
                     .orElseThrow();
             long frozen = open(cold, "customer");
             machine.call("POST /v1/accounts/{account_id}/freeze", "account_id", cold, "direction", "credit");
-            int currency = (int) AnswerNumbers.of(resolve(cold), "detail") & 0xFFFF;
-            Sink bytes = new Sink(COUNT * TransferLayout.BYTES);
-            for (int i = 0; i < COUNT; i++) {
-                bytes.u64(1).u64(i).u64(payer).u64(i % 10 == 3 ? frozen : i % 50 == 7 ? payee + 99 : payee);
+            pack(
+                    flags,
+                    IntStream.range(0, COUNT)
+                            .mapToObj(i -> List.of(payer, i % 10 == 3 ? frozen : i % 50 == 7 ? payee + 99 : payee))
+                            .toList());
+            int[] all = IntStream.range(0, COUNT).toArray();
+            IntStream.of(all).forEach(index -> packed.across(index, 2, 0));
+            packed.read(all, submit(packed.reading(all)));
+            long before = machine.partition().committed().sequence();
+            machine.partition().submit(feature, packed, all, () -> isDone = true);
+            machine.runUntil(() -> machine.partition().committed().sequence() == before + COUNT - 3);
+        }
+
+        /** Packs a transfer from ann whose receiver's partition has not answered, and then {@code local} ones. */
+        void packBehindUnreadReceiver(String... local) {
+            Map<String, Long> handles = new HashMap<>(Map.of("bank", open("bank", "external")));
+            for (String id : List.of("ann", "bob", "cat", "dan")) {
+                handles.put(id, open(id, "customer"));
+                machine.transfer(id, "bank", id);
+            }
+            List<List<Long>> pairs = new ArrayList<>();
+            pairs.add(List.of(handles.get("ann"), open(Slots.idIn(0, 1, 2), "customer")));
+            for (String pair : local) {
+                pairs.add(Stream.of(pair.split(">", -1)).map(handles::get).toList());
+            }
+            pack(0, pairs);
+            packed.across(0, 2, 0);
+        }
+
+        private void pack(int flags, List<List<Long>> pairs) {
+            int currency = (int) AnswerNumbers.of(resolve(Slots.idIn(0, 1, 2)), "detail") & 0xFFFF;
+            Sink bytes = new Sink(pairs.size() * TransferLayout.BYTES);
+            for (int i = 0; i < pairs.size(); i++) {
+                bytes.u64(1).u64(i).u64(pairs.get(i).get(0)).u64(pairs.get(i).get(1));
                 bytes.u64(i + 1)
                         .u16(currency)
                         .u8(TransferLayout.TRANSFER)
@@ -143,12 +193,26 @@ class PackedCrossingTest {
                     .opener()
                     .open(new Packed.Caller(0, true), bytes.toBytes())
                     .orElseThrow();
-            int[] all = IntStream.range(0, COUNT).toArray();
-            IntStream.of(all).forEach(index -> packed.across(index, 2, 0));
-            packed.read(all, submit(packed.reading(all)));
-            long before = machine.partition().committed().sequence();
-            machine.partition().submit(feature, packed, all, () -> isDone = true);
-            machine.runUntil(() -> machine.partition().committed().sequence() == before + COUNT - 3);
+        }
+
+        /** Another node may forward a batch as single commands. */
+        void decide(boolean staysPacked) {
+            int[] all = IntStream.range(0, packed.count()).toArray();
+            if (staysPacked) {
+                machine.partition().submit(feature, packed, all, () -> isDone = true);
+            } else {
+                machine.partition().submitWhole(() -> IntStream.of(all).forEach(this::submitAlone));
+            }
+            machine.runUntil(() -> isDone);
+        }
+
+        private void submitAlone(int index) {
+            var command =
+                    (Read.Good<Command<S>>) packed.command(machine.partition().committed(feature), index);
+            machine.partition().submit(feature, command.value(), reply -> {
+                packed.answered(index, reply.answer(), false);
+                isDone |= index == packed.count() - 1;
+            });
         }
 
         void carryAll() {

@@ -2,6 +2,7 @@ package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
+import io.windlass.kernel.packed.PostponedItems;
 import io.windlass.kernel.partition.node.Headroom;
 import io.windlass.kernel.partition.node.Limits;
 import io.windlass.kernel.ports.MemoryPool;
@@ -32,6 +33,7 @@ final class Inbox {
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
     private final ArrayDeque<InboxItem> parked = new ArrayDeque<>();
     private final Set<Object> parkedLanes = new HashSet<>();
+    private PostponedItems postponed = new PostponedItems();
     private int commands;
     private long bytes;
     private long reportedBytes;
@@ -166,12 +168,18 @@ final class Inbox {
     /** Queues all items that {@code batch} adds, or none. So the bounds may be passed by one batch. */
     void addWhole(Runnable batch) {
         isInBatch = true;
+        postponed = new PostponedItems();
         isBatchRefused = isFull();
         try {
             batch.run();
         } finally {
             isInBatch = false;
         }
+    }
+
+    /** The postponed items of the batch that the next command belongs to. */
+    PostponedItems postponed() {
+        return isInBatch ? postponed : new PostponedItems();
     }
 
     private boolean isFull() {

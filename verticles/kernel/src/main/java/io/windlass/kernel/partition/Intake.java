@@ -34,7 +34,8 @@ record Intake(
 
     <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply, Phase phase) {
         Hosted<S> hosted = hosts.of(feature);
-        WaitingCommand<S> one = new WaitingCommand<>(hosted, command, callbacks.safe(onReply), clock.monotonicNanos());
+        WaitingCommand<S> one = new WaitingCommand<>(
+                hosted, command, callbacks.safe(onReply), clock.monotonicNanos(), true, inbox.postponed());
         Optional<Answer> lasting = phase == Phase.LEADING && command instanceof ReadCommand<S> read
                 ? read.readLasting(hosted.committed())
                 : Optional.empty();

@@ -36,7 +36,7 @@ final class WaitQueue {
         Hosted<S> hosted = run.hosted();
         return run.packed() instanceof IncomingRun<S>
                 || !(hosted.feature() instanceof WaitingFeature<S> feature)
-                || (commands.isEmpty() && !feature.isLocked(hosted.decided()));
+                || (commands.isEmpty() && !run.hasPostponed() && !feature.isLocked(hosted.decided()));
     }
 
     /**
@@ -44,10 +44,19 @@ final class WaitQueue {
      * of the inbox, so that the messages which they wait for find room.
      */
     <S> boolean add(WaitingCommand<S> one, Outcome<S> outcome) {
+        if (outcome instanceof Outcome.Answered<S> answered && answered.answer() instanceof Unavailable) {
+            notePostponed(one);
+        }
         Hosted<S> hosted = one.hosted();
         if (!(hosted.feature() instanceof WaitingFeature<S> feature)
                 || !(outcome instanceof Outcome.Logged<S> || feature.ordersUnlogged())) {
             return false;
+        }
+        if (!one.postponed().isEmpty()
+                && one.postponed()
+                        .blocks(feature.sources(one.command(), hosted.decided()), feature.targets(one.command()))) {
+            postpone(one);
+            return true;
         }
         Optional<BooleanSupplier> obstacle = Optional.empty();
         if (sources.isEmpty() || Collections.disjoint(sources, feature.sources(one.command(), hosted.decided()))) {
@@ -61,7 +70,7 @@ final class WaitQueue {
             }
         }
         if (!one.mayWait() || commands.size() > limits.inboxCommands() / 4 || bytes > limits.inboxBytes() / 4) {
-            one.refuse(Unavailable.IN_FLIGHT);
+            postpone(one);
             return true;
         }
         sources.addAll(feature.sources(one.command(), hosted.decided()));
@@ -70,6 +79,21 @@ final class WaitQueue {
         commands.add(one);
         bytes += one.bytes();
         return true;
+    }
+
+    private static void postpone(WaitingCommand<?> one) {
+        notePostponed(one);
+        one.refuse(Unavailable.IN_FLIGHT);
+    }
+
+    /** Only a client's command that moves something between subjects holds back the rest of its batch. */
+    private static <S> void notePostponed(WaitingCommand<S> one) {
+        if (one.mayWait() && !one.isContinuation() && one.hosted().feature() instanceof WaitingFeature<S> feature) {
+            List<?> given = feature.targets(one.command());
+            if (!given.isEmpty()) {
+                one.postponed().add(feature.sources(one.command(), one.hosted().decided()), given);
+            }
+        }
     }
 
     long bytes() {

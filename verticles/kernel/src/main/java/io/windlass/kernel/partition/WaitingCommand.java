@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.PostponedItems;
 import io.windlass.kernel.partition.events.Hosted;
 import io.windlass.kernel.rule.Command;
 import java.util.function.Consumer;
@@ -13,11 +14,18 @@ import java.util.function.Consumer;
  * @param onReply receives the reply
  * @param since when it came, monotonic nanoseconds
  * @param mayWait whether it may join the {@link WaitQueue}
+ * @param postponed shared by the commands that came together
  */
-record WaitingCommand<S>(Hosted<S> hosted, Command<S> command, Consumer<Reply> onReply, long since, boolean mayWait)
+record WaitingCommand<S>(
+        Hosted<S> hosted,
+        Command<S> command,
+        Consumer<Reply> onReply,
+        long since,
+        boolean mayWait,
+        PostponedItems postponed)
         implements InboxItem {
     WaitingCommand(Hosted<S> hosted, Command<S> command, Consumer<Reply> onReply, long since) {
-        this(hosted, command, onReply, since, true);
+        this(hosted, command, onReply, since, true, new PostponedItems());
     }
 
     @Override

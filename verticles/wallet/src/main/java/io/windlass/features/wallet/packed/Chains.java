@@ -8,14 +8,13 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.packed.PostponedItems;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -151,19 +150,15 @@ final class Chains {
 
     /** Leaves to a retry the items that could overtake a credit whose id was not claimed, or one another. */
     private Step<Wallets, Answer> postponeDependents() {
-        Set<Id128> unsettled = new HashSet<>();
-        Set<Id128> postponedPayers = new HashSet<>();
+        PostponedItems postponed = new PostponedItems();
         for (int i = 0; i < batch.count(); i++) {
             if (batch.partition(i, partitions) == PackedCommands.NOBODY) {
                 if (batch.unavailable(i).isPresent()) {
-                    unsettled.add(batch.payee(i));
+                    postponed.add(List.of(), List.of(batch.payee(i)));
                 }
-            } else if (!unsettled.isEmpty()
-                    && (unsettled.contains(batch.payer(i)) || postponedPayers.contains(batch.payee(i)))) {
+            } else if (!postponed.isEmpty() && postponed.blocks(List.of(batch.payer(i)), List.of(batch.payee(i)))) {
                 batch.refuse(Unavailable.IN_FLIGHT, i);
-                postponedPayers.add(batch.payer(i));
-                unsettled.add(batch.payer(i));
-                unsettled.add(batch.payee(i));
+                postponed.add(List.of(batch.payer(i)), List.of(batch.payee(i)));
             }
         }
         return Plan.done(Plan.OK);
