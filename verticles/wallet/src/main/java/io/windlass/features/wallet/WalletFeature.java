@@ -19,7 +19,6 @@ import io.windlass.features.wallet.holds.HearPart;
 import io.windlass.features.wallet.holds.HoldAcross;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldGroup;
-import io.windlass.features.wallet.holds.HoldGroupWithdrawn;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
@@ -161,7 +160,6 @@ public final class WalletFeature
                             DeferredTry.TryDeferred.class,
                             TryAbandoned.class,
                             PrefixEvent.class,
-                            HoldGroupWithdrawn.class,
                             VersionGaps.VersionsSkipped.class),
                     List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)

@@ -78,6 +78,9 @@ class GroupsInFlightTest {
 
         wallet.stands(in(1), "10.00", "0.00", "0.00");
         wallet.stands(in(4), "10.00", "0.00", "0.00");
+        has(
+                wallet.call("GET /v1/events", Map.of("types", "transfer.*", "account_id", in(1))),
+                "'type':'transfer.withdrawn','data':{'transaction_id':'g','status':'WITHDRAWN'");
         assertEquals(LATER, wallet.call(GROUP, group));
         wallet.transfer("between", in(1), "bank", "1.00", "reference", "r");
         wallet.carryAll();

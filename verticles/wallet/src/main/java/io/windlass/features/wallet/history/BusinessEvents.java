@@ -5,6 +5,7 @@ import io.windlass.features.wallet.accounts.AccountEvent;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.HoldEvent;
+import io.windlass.features.wallet.holds.HoldGroupWithdrawn;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -14,6 +15,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
+import io.windlass.features.wallet.tcc.GroupWithdrawn;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Event;
@@ -47,6 +49,7 @@ public final class BusinessEvents {
                         "HoldGroupEnded",
                         "CaptureRefused",
                         "CaptureEnded");
+            case EventNames.TRANSFER_WITHDRAWN -> EventTypes.numbers("GroupWithdrawn", "HoldGroupWithdrawn");
             case EventNames.HOLD_PLACED ->
                 EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
             case EventNames.HOLD_CAPTURED -> EventTypes.numbers("HoldCaptured", "HoldGroupMoved", "PartEnded");
@@ -74,6 +77,12 @@ public final class BusinessEvents {
 
     private static List<BusinessEvent> of(
             Event<Wallets> event, List<Movement> movements, Moment moment, Wallets state) {
+        if (event instanceof GroupWithdrawn group) {
+            return withdrawn(group.open().group().first());
+        }
+        if (event instanceof HoldGroupWithdrawn group) {
+            return withdrawn(group.open().group().first());
+        }
         List<BusinessEvent> all = new ArrayList<>();
         if (event instanceof AccountEvent account) {
             ofAccount(account, moment, state).ifPresent(all::add);
@@ -105,6 +114,17 @@ public final class BusinessEvents {
                     .ifPresent(refused -> all.addAll(ofPayment(refused)));
         }
         return all;
+    }
+
+    /** The first payer and the id name a group. */
+    private static List<BusinessEvent> withdrawn(Transfer first) {
+        String payer = first.from().text();
+        return List.of(new BusinessEvent(EventNames.TRANSFER_WITHDRAWN, first.tenant(), List.of(payer), out -> {
+            out.text("transaction_id", first.id().words());
+            out.text("status", "WITHDRAWN");
+            out.text("from_account", payer);
+            WalletDocuments.note(out, first.note());
+        }));
     }
 
     private static BusinessEvent transfer(

@@ -8,6 +8,7 @@ import io.windlass.features.wallet.holds.BranchPaid;
 import io.windlass.features.wallet.holds.CaptureEvent;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
+import io.windlass.features.wallet.holds.HoldGroupWithdrawn;
 import io.windlass.features.wallet.holds.PartEnded;
 import io.windlass.features.wallet.holds.PartHeard;
 import io.windlass.features.wallet.holds.PartTried;
@@ -66,6 +67,7 @@ public final class EventTypes {
             HoldEvent.class,
             GroupHeard.class,
             GroupWithdrawn.class,
+            HoldGroupWithdrawn.class,
             BranchTried.class,
             BranchEnded.class,
             BranchPaid.class,

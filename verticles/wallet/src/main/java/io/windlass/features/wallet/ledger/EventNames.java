@@ -6,6 +6,7 @@ import java.util.List;
 public final class EventNames {
     public static final String TRANSFER_SUCCEEDED = "transfer.succeeded";
     public static final String TRANSFER_REJECTED = "transfer.rejected";
+    public static final String TRANSFER_WITHDRAWN = "transfer.withdrawn";
     public static final String HOLD_PLACED = "hold.placed";
     public static final String HOLD_CAPTURED = "hold.captured";
     public static final String HOLD_VOIDED = "hold.voided";
@@ -19,6 +20,7 @@ public final class EventNames {
     public static final List<String> ALL = List.of(
             TRANSFER_SUCCEEDED,
             TRANSFER_REJECTED,
+            TRANSFER_WITHDRAWN,
             HOLD_PLACED,
             HOLD_CAPTURED,
             HOLD_VOIDED,
