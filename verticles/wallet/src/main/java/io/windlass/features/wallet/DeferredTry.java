@@ -1,6 +1,8 @@
 package io.windlass.features.wallet;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldGroup;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.TryPart;
 import io.windlass.features.wallet.ledger.WalletCommand;
@@ -25,7 +27,9 @@ import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The try of a group whose payer may lack only money in flight, or whose hold another request is changing. It waits
@@ -72,9 +76,9 @@ record DeferredTry(
     }
 
     /** The command that has found the try of {@code message} to depend on requests in flight. */
-    static Command<Wallets> causeOfWait(ChannelCommand<Wallets> message, Wallets state) {
+    static Command<Wallets> causeOfWait(ChannelCommand<Wallets> message, long onHold, Wallets state) {
         Id id = Id.of(message.arrival());
-        return rows(state).contains(id) ? new ResumeTry(id, 0) : message;
+        return rows(state).contains(id) ? new ResumeTry(id, onHold) : message;
     }
 
     private static long deadline(Moment moment) {
@@ -83,13 +87,25 @@ record DeferredTry(
 
     /** Passes on the commands for the tries whose wait is over. */
     static void due(Wallets committed, Deadlines deadlines, Consumer<Command<Wallets>> due) {
+        Set<Hold.Id> stuck =
+                rows(committed).count() == 0 ? Set.of() : Holds.of(committed).ofWaitingGroups();
         for (int i = 0; i < rows(committed).count(); i++) {
             DeferredTry row = rows(committed).at(i);
             long onHold = Holds.of(committed).heldBy(row.payer);
-            if (!row.waits(committed, onHold) || deadlines.isDue(row.untilNanos)) {
+            if (row.part.filter(one -> one.part().mustGiveWay(stuck)).isPresent()) {
+                due.accept(new ResumeTry(row.id, ResumeTry.GIVE_WAY));
+            } else if (!row.waits(committed, onHold) || deadlines.isDue(row.untilNanos)) {
                 due.accept(new ResumeTry(row.id, onHold));
             }
         }
+    }
+
+    /** Whether a try waits for a hold of a new group, which would otherwise take it first each time. */
+    static boolean isBefore(HoldGroup group, Wallets committed) {
+        return IntStream.range(0, (int) rows(committed).count())
+                .mapToObj(rows(committed)::at)
+                .flatMap(row -> row.part.stream())
+                .anyMatch(one -> one.part().competesWith(group));
     }
 
     private static Optional<DeferredTry> of(Outcome<Wallets> outcome, Wallets state, long untilNanos) {
@@ -147,6 +163,9 @@ record DeferredTry(
     record ResumeTry(Id id, long onHold) implements WalletCommand, FreesSpace {
         static final long FINAL = Long.MAX_VALUE;
 
+        /** As {@code onHold}, it abandons a try that would wait on. */
+        static final long GIVE_WAY = -1;
+
         @Override
         public boolean isContinuation() {
             return true;
@@ -169,7 +188,7 @@ record DeferredTry(
             // The payer has freed the id of the hold, so a receiver waits only for a cancel that is on its way.
             boolean isReceiver =
                     row.part.filter(one -> one.part().id().isReceiving()).isPresent();
-            if (moment.timeNanos() >= row.untilNanos && !isReceiver) {
+            if (onHold == GIVE_WAY || (moment.timeNanos() >= row.untilNanos && !isReceiver)) {
                 return abandon(outcome);
             }
             // All tries that wait for a hold resume together, and one gets it. The others need no new event.
@@ -195,7 +214,7 @@ record DeferredTry(
 
         @Override
         public Command<Wallets> cause(Wallets state) {
-            return causeOfWait(row.message(), state);
+            return causeOfWait(row.message(), 0, state);
         }
     }
 }

@@ -34,7 +34,7 @@ record TryAbandoned(Optional<BranchTried> branch, Optional<PartTried> part) impl
 
     @Override
     public Command<Wallets> cause(Wallets state) {
-        return DeferredTry.causeOfWait(refusal().cause(), state);
+        return DeferredTry.causeOfWait(refusal().cause(), DeferredTry.ResumeTry.GIVE_WAY, state);
     }
 
     private TryEvent refusal() {

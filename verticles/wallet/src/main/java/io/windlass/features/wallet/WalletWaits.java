@@ -74,6 +74,9 @@ interface WalletWaits extends WaitingFeature<Wallets> {
         if (isLocked(decided) && namesLocked(command, outcome, decided)) {
             return Optional.of(() -> namesLocked(command, outcome, decided));
         }
+        if (outcome instanceof HoldGroupEvent.HoldGroupBegun begun && DeferredTry.isBefore(begun.group(), committed)) {
+            return Optional.of(() -> DeferredTry.isBefore(begun.group(), committed));
+        }
         if (awaited.isEmpty()
                 && !((WalletState) decided).hasInFlight()
                 && !(outcome instanceof HoldGroupEvent.HoldGroupRefused refused

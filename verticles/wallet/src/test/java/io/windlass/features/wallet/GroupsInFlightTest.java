@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -184,6 +185,27 @@ class GroupsInFlightTest {
         has(wallet.group("a", first), "SUCCEEDED");
         has(wallet.finish("b", second), "insufficient-funds");
         wallet.checkRest();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2", "3", "4"})
+    void aCircleOfGroupsThatCaptureTwoHoldsEndsWithoutATimeout(int size) {
+        Map<String, Object[]> groups = new TreeMap<>();
+        for (int i = 1; i <= size; i++) {
+            wallet.hold("h", in(i), "bank", "5.00");
+            groups.put("g" + i, new Object[] {captureFrom(in(i)), captureFrom(in(i % size + 1))});
+        }
+        groups.forEach((id, legs) -> has(wallet.group(id, legs), "PENDING"));
+
+        wallet.checkRest();
+
+        has(wallet.group("g1", groups.get("g1")), "SUCCEEDED");
+        groups.forEach((id, legs) -> has(wallet.finish(id, legs), "SUCCEEDED"));
+        wallet.stands(in(size), "8.00", "3.00", "0.00");
+    }
+
+    private static Map<String, String> captureFrom(String payer) {
+        return Map.of("op", "capture", "hold_id", "h", "from_account", payer, "amount", "1.00");
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -53,7 +55,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 .then(() -> fund(request, partitions, first)));
     }
 
-    /** Finds the legs that fund others, then runs the request. */
+    /** Finds the legs that fund others, then runs the request; again if it has given way to another group. */
     private Step<Wallets, Answer> fund(GuardedRequest request, int partitions, int first) {
         Verb.Intent<Wallets> intent = request.intent().in(partitions, first);
         HoldGroup group = (HoldGroup) intent.command();
@@ -68,7 +70,10 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                                 request.payers(),
                                 request.routedBy(),
                                 new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, group.isAwaited())))
-                        .begin(partitions, first));
+                        .begin(partitions, first))
+                .recover(why -> why.equals(Unavailable.IN_FLIGHT)
+                        ? Plan.retry(() -> fund(request, partitions, first), why)
+                        : Plan.refuse(why));
     }
 
     /** A payer in another partition can make the group withdraw, which its client has to hear. */

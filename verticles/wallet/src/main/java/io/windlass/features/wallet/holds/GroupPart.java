@@ -10,6 +10,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The legs of a {@link HoldGroup} that one partition tries in one round. The row exists from a
@@ -73,5 +74,20 @@ public record GroupPart(Id id, OpenGroup.Id group, int tenant, CommandId groupId
                                 .branch(one.id())
                                 .filter(other -> !other.isCancelled())
                                 .isPresent());
+    }
+
+    /**
+     * Whether its wait might close a circle of groups. Each circle has a try from a higher partition to a lower one.
+     *
+     * @param stuck see {@link Holds#ofWaitingGroups}
+     */
+    public boolean mustGiveWay(Set<Hold.Id> stuck) {
+        return id.coordinator > id.partition && claims().stream().anyMatch(stuck::contains);
+    }
+
+    /** Whether {@code other} would keep one of its holds while it waits for payers in other partitions. */
+    public boolean competesWith(HoldGroup other) {
+        return !other.otherPayers().isEmpty()
+                && other.legs().stream().map(leg -> leg.holdKey(other.tenant())).anyMatch(claims()::contains);
     }
 }

@@ -27,7 +27,9 @@ import io.windlass.kernel.split.Fork;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -284,6 +286,14 @@ public final class Holds {
     public Stream<HoldGroup> openGroups() {
         return IntStream.range(0, (int) holdGroups.count())
                 .mapToObj(row -> holdGroups.at(row).group());
+    }
+
+    /** The holds whose groups wait for a further hold. Reads committed rows only. */
+    public Set<Hold.Id> ofWaitingGroups() {
+        return IntStream.range(0, (int) holdGroups.count())
+                .mapToObj(holdGroups::at)
+                .flatMap(OpenHoldGroup::claimsWhileWaiting)
+                .collect(Collectors.toSet());
     }
 
     /** Keeps the holds of this child's payers, and the receiver's side of those whose payer is now in the sibling. */

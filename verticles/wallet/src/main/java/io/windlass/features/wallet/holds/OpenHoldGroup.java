@@ -136,6 +136,19 @@ public record OpenHoldGroup(
         return progress.awaited.contains(part);
     }
 
+    /** The holds that it has claimed in its own partition, if it still waits for a hold in another one. */
+    Stream<Hold.Id> claimsWhileWaiting() {
+        boolean waits = !progress.isDecided
+                && progress.awaited.stream()
+                        .anyMatch(
+                                other -> !other.isReceiving() && !claims(other).isEmpty());
+        return waits ? claims(progress.tried.get(0)).stream() : Stream.empty();
+    }
+
+    private List<Hold.Id> claims(GroupPart.Id payers) {
+        return part(payers, group.paidIn(payers.partition())).claims();
+    }
+
     /** Returns a copy with a reply recorded. */
     OpenHoldGroup heard(HearPart reply) {
         boolean isTried = reply.step().kind() == OpenGroup.Kind.TRIED;

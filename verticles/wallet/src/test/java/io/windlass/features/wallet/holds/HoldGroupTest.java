@@ -7,16 +7,21 @@ import static io.windlass.features.wallet.holds.LegSamples.hold;
 import static io.windlass.features.wallet.holds.LegSamples.release;
 import static io.windlass.features.wallet.holds.LegSamples.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.windlass.features.wallet.PartitionedWallet;
+import io.windlass.features.wallet.WalletFeature;
 import io.windlass.features.wallet.WalletFixture;
+import io.windlass.features.wallet.WalletState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -227,6 +232,24 @@ class HoldGroupTest {
         wallet.carryAll();
 
         ids.forEach(id -> has(wallet.group(id, legs), "SUCCEEDED"));
+    }
+
+    @Test
+    void aNewGroupLetsAWaitingTryHaveItsHoldFirst() {
+        List.of(A, B).forEach(payer -> wallet.hold("h", payer, "bank", "5.00"));
+        wallet.group("there", capture("h", A), capture("h", B));
+        wallet.group("back", capture("h", B), capture("h", A));
+        wallet.carry(1, 2);
+        WalletState state = new WalletState(wallet.at(2).tables().committed());
+        HoldGroup back = Holds.of(state).openGroups().findFirst().orElseThrow();
+        var again = new HoldGroupEvent.HoldGroupBegun(back, back.first(), LegsReserved.NONE);
+
+        BooleanSupplier waits = new WalletFeature()
+                .obstacle(back, again, state, state, Set.of())
+                .orElseThrow();
+
+        wallet.carryAll();
+        assertFalse(waits.getAsBoolean());
     }
 
     @Test
