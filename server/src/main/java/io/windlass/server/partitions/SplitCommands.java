@@ -1,9 +1,11 @@
 package io.windlass.server.partitions;
 
 import io.vertx.core.Future;
+import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.format.SplitState;
 import io.windlass.kernel.format.SplitState.InspectSplit;
 import io.windlass.kernel.format.SplitState.MarkSplit;
 import io.windlass.kernel.format.SplitState.Report;
@@ -46,7 +48,13 @@ record SplitCommands(SplitNode node) {
                     .map(reply -> Report.of(reply.result().answer()))
                     .toList();
             boolean isWhole = reports.get(0).isByWholeIds();
-            if (reports.stream().anyMatch(report -> report.isByWholeIds() != isWhole)) {
+            if (reports.stream().anyMatch(report -> report.isByWholeIds() != isWhole)
+                    || replies.stream()
+                                    .map(reply -> Math.max(
+                                            0, AnswerNumbers.of(reply.result().answer(), SplitState.WHOLE_FROM)))
+                                    .distinct()
+                                    .count()
+                            > 1) {
                 return Future.failedFuture("the partitions differ in their format: send POST /v1/cluster/format again");
             }
             if (!reports.stream().allMatch(new Report(attempt, Stage.PAUSED, true, isWhole)::equals)) {

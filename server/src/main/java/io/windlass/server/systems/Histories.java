@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 
 /** Wires the files of location histories to the nodes and the placement. */
 final class Histories {
@@ -31,6 +32,7 @@ final class Histories {
 
     private final TrailMeters meters = new TrailMeters();
     private volatile Optional<NodePartitions> partitions = Optional.empty();
+    private volatile IntSupplier wholeFrom = () -> 0;
 
     Histories(NodeConfig config, Vertx vertx, IntFunction<ReplicaLink> links, List<String> others) {
         this.others = others;
@@ -43,7 +45,8 @@ final class Histories {
         return meters;
     }
 
-    void follow(NodePartitions placed) {
+    void follow(NodePartitions placed, IntSupplier routing) {
+        wholeFrom = routing;
         partitions = Optional.of(placed);
     }
 
@@ -82,7 +85,7 @@ final class Histories {
         return new PlacedTrails(
                 vertx,
                 common,
-                new TrailHolders(node, others, numbers, this::holders),
+                new TrailHolders(node, others, numbers, this::holders, () -> wholeFrom.getAsInt()),
                 links.apply(PeerLink.PARTITION_LOCATIONS.number()),
                 directory,
                 (peers, own) -> new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));

@@ -96,7 +96,7 @@ public final class LiveLocations {
 
     /** Starts routing signals between clients and partitions. */
     public void join(NodeService service, List<Feature<?>> features, NodePartitions partitions) {
-        histories.follow(partitions);
+        histories.follow(partitions, service.splits()::wholeFromOfLive);
         SignalRoutes.Network network = new SignalRoutes.Network(
                 config.peers().node(),
                 new SecureRandom().nextInt(),

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,23 @@ class EmptyGroupsTest {
         Files.writeString(directory.resolve("groups"), "live=2\nqueue=1\nmetrics=1\n", StandardOpenOption.APPEND);
         try (LocalNode node = new LocalNode(directory, List.of("groups.live.partitions=2"))) {
             readAll(node.client()).forEach((path, answer) -> assertEquals(answer, before.get(path), path));
+        }
+    }
+
+    @Test
+    void aNewGroupSpreadsIdsWithAColonAndFindsThemAfterARestart() throws IOException {
+        for (int status : List.of(201, 200)) {
+            try (LocalNode node = new LocalNode(directory, List.of("groups.live.partitions=3"))) {
+                Set<String> partitions = new HashSet<>();
+                for (int i = 0; i < 20; i++) {
+                    String position = node.client()
+                            .put("/v1/businesses/osm:" + i, "{\"name\":\"B\",\"latitude\":48,\"longitude\":16}")
+                            .expect(status)
+                            .header("Windlass-Position");
+                    partitions.add(position.substring(0, position.indexOf(':')));
+                }
+                assertEquals(Set.of("1001", "1002", "1003"), partitions);
+            }
         }
     }
 

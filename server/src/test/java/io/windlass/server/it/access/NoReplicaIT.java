@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -167,6 +168,20 @@ class NoReplicaIT {
         nodes.client(1).delete("/v1/webhooks/seasons").expect(200);
         nodes.client(3).delete("/v1/leaderboards/world").expect(200);
         Await.untilAsserted(() -> nodes.client(1).get("/v1/leaderboards/world").expect(404));
+    }
+
+    @Test
+    void allNodesSpreadIdsWithAColonAlike() {
+        String shop = json("{'name':'B','latitude':48,'longitude':16}");
+        Set<String> partitions = new HashSet<>();
+        for (int i = 0; i < 20; i++) {
+            for (int node : NODES) {
+                Got put =
+                        nodes.client(node).put("/v1/businesses/osm:" + i, shop).expect(node == 1 ? 201 : 200);
+                partitions.add(put.header("Windlass-Position").split(":", -1)[0]);
+            }
+        }
+        assertEquals(Set.of("1001", "1002", "1003"), partitions);
     }
 
     @Test

@@ -103,9 +103,11 @@ class LiveSplitIT {
         }
     }
 
-    @Test
-    void placesAndFriendsReadAsBeforeAndGoOn() throws Exception {
-        try (RunningServer server = Launch.on(directory).startReady()) {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void placesAndFriendsReadAsBeforeAndGoOn(int founded) throws Exception {
+        try (RunningServer server =
+                Launch.on(directory).with("groups.live.partitions=" + founded).startReady()) {
             Client node = server.client();
             for (int i = 0; i < USERS; i++) {
                 node.put(
@@ -127,7 +129,7 @@ class LiveSplitIT {
             me.await("snapshot", "");
             for (int round = 1; round <= 2; round++) {
                 List<String> before = readTown(node);
-                Splits.split(node, LIVE, 1 << round);
+                Splits.split(node, LIVE, founded << round);
                 assertEquals(before, readTown(node));
                 for (int i = 0; i < USERS; i++) {
                     locate(node, i, round);

@@ -31,7 +31,7 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
         SHARED,
         /** The partition whose index is the shift. Only plans use it, and pass admission control by. */
         INDEX,
-        /** As {@link #IDS}, but a split in format 5 also parts ids with the same text before a colon. */
+        /** As {@link #IDS}, but a founding or split in format 5 also parts ids with the same text before a colon. */
         WHOLE_IDS
     }
 
@@ -76,7 +76,8 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
     /**
      * The same for a route that may have {@link Target#WHOLE_IDS}.
      *
-     * @param wholeFrom the number of partitions before the group's first split in format 5; 0 without one
+     * @param wholeFrom the number of partitions before the group's first split in format 5; 0 without one, and 1 if
+     *     the group was founded in that format
      */
     public OptionalInt partition(int partitions, int wholeFrom) {
         if (partitions == 1 || (target != Target.IDS && target != Target.WHOLE_IDS)) {

@@ -52,7 +52,12 @@ public final class FormatFeature implements SplittableFeature<Formats> {
     @Override
     public List<RowType<?>> tables() {
         return List.of(
-                Formats.ROWS, StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS, SplitState.ROWS, Forks.TABLE);
+                Formats.ROWS,
+                StagedChain.ChainProgress.ROWS,
+                StagedChain.ChainPart.ROWS,
+                SplitState.ROWS,
+                Forks.TABLE,
+                Forks.STARTS);
     }
 
     @Override
@@ -68,7 +73,8 @@ public final class FormatFeature implements SplittableFeature<Formats> {
                 StagedChain.EndChain.class,
                 SplitState.MarkSplit.class,
                 SplitState.InspectSplit.class,
-                SplitState.Divide.class);
+                SplitState.Divide.class,
+                MarkFresh.class);
     }
 
     @Override
@@ -78,7 +84,8 @@ public final class FormatFeature implements SplittableFeature<Formats> {
                 StagedChain.ChainStaged.class,
                 StagedChain.ChainEnded.class,
                 SplitState.SplitMarked.class,
-                SplitState.Divided.class);
+                SplitState.Divided.class,
+                MarkFresh.FreshMarked.class);
     }
 
     @Override
@@ -89,7 +96,7 @@ public final class FormatFeature implements SplittableFeature<Formats> {
     @Override
     public Division<Formats> division() {
         return new Division<Formats>()
-                .copied(Formats.ROWS, SplitState.ROWS, Forks.TABLE)
+                .copied(Formats.ROWS, SplitState.ROWS, Forks.TABLE, Forks.STARTS)
                 .drained(StagedChain.ChainProgress.ROWS, StagedChain.ChainPart.ROWS);
     }
 }

@@ -41,6 +41,9 @@ public final class SplitState {
     /** The member of a report with {@link Forks#wholeFrom}. A node of format 4 omits it. */
     public static final String WHOLE_FROM = "whole_from";
 
+    /** The member that is 1 if the partition has a {@link MarkFresh}. */
+    public static final String FRESH = "fresh";
+
     private static final String WHOLE = "whole";
     private static final String ATTEMPT = "attempt";
     private static final String STAGE = "stage";
@@ -235,12 +238,14 @@ public final class SplitState {
         boolean isDrained = isPaused() && features.orElseThrow().areDrained();
         boolean isWhole = isByWholeIds.getAsBoolean();
         int wholeFrom = forks.wholeFrom();
+        boolean isFresh = forks.start().isPresent();
         return Answer.done(out -> {
             out.number(ATTEMPT, now.attempt);
             out.number(STAGE, List.of(Stage.values()).indexOf(now.stage));
             out.number(DRAINED, isDrained ? 1 : 0);
             out.number(WHOLE, isWhole ? 1 : 0);
             out.number(WHOLE_FROM, wholeFrom);
+            out.number(FRESH, isFresh ? 1 : 0);
         });
     }
 }

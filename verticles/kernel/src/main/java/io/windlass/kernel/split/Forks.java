@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.lineage.Lineage;
+import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
@@ -14,11 +15,20 @@ import java.util.stream.IntStream;
 public final class Forks {
     public static final RowType<?> TABLE = Fork.ROWS;
 
+    /** Has a row if the partition was empty when it reached format 5. */
+    public static final RecordTable<Integer, FreshStart> STARTS =
+            RecordTable.of("fresh-starts", Integer.class, FreshStart.class);
+
     private final Optional<Records<Integer, Fork>> rows;
+    private final Optional<Records<Integer, FreshStart>> starts;
+
+    /** {@code isOfAll} tells whether all partitions of the group are known to have such a row. */
+    public record FreshStart(int id, boolean isOfAll) {}
 
     /** There are none where the partition does not track its format. */
     public Forks(TableSource source) {
         this.rows = source.foreignRows(Fork.ROWS).map(present -> Fork.ROWS.in(source));
+        this.starts = source.foreignRows(STARTS).map(present -> STARTS.in(source));
     }
 
     /** The generation that the rows belong to. */
@@ -33,7 +43,16 @@ public final class Forks {
 
     /** See {@link Route#partition(int, int)}. */
     public int wholeFrom() {
-        return newest().map(Fork::wholeFrom).orElse(0);
+        return newest().map(Fork::wholeFrom)
+                .orElseGet(() -> start().filter(FreshStart::isOfAll).isPresent() ? 1 : 0);
+    }
+
+    public Optional<FreshStart> start() {
+        return starts.flatMap(all -> all.find(1));
+    }
+
+    public void markFresh(boolean isOfAll) {
+        starts.orElseThrow().put(new FreshStart(1, isOfAll));
     }
 
     /** The ancestry of the partition with this number. */

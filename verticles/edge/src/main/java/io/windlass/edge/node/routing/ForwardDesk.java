@@ -10,6 +10,8 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.PackedFeature;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedItems;
 import io.windlass.kernel.rule.Command;
@@ -53,12 +55,20 @@ record ForwardDesk(
         Optional<PartitionVerticle> partition =
                 replica.filter(one -> one.leadership().isHere());
         Optional<Feature<?>> feature = forwarding.codecs().feature(heading.feature());
-        boolean isTaken = partition.filter(one -> groups.hosting(one).isThere()).isPresent()
+        boolean isTaken = partition.isPresent()
                 && feature.isPresent()
+                && takes(feature.get(), partition.get())
                 && serve(heading, feature.get(), partition.get(), source, onAnswer);
         if (!isTaken) {
             onAnswer.accept(NOT_HERE);
         }
+    }
+
+    /** No node hosts a new group before all its leaders have answered {@link GroupSplits#wholeFrom}. */
+    private boolean takes(Feature<?> feature, PartitionVerticle partition) {
+        return groups.hosting(partition).isThere()
+                || (feature instanceof FormatFeature
+                        && Lineage.generation(partition.settings().number()) == 0);
     }
 
     /** Returns false and executes nothing if this version does not know the command type. */
@@ -124,7 +134,8 @@ record ForwardDesk(
             PartitionVerticle partition, OpenCommands commands, Supplier<byte[]> answer, Consumer<byte[]> onAnswer) {
         int count = commands.count();
         Mailbox<Runnable> home = forwarding.callers().home();
-        Admission shared = groups.hosting(partition).admission();
+        HostedGroup group = groups.hosting(partition);
+        Admission shared = group.isThere() ? group.admission() : new Admission(count);
         if (!shared.enter(count)) {
             commands.answer(NodeReplies.FULL);
             onAnswer.accept(answer.get());

@@ -146,7 +146,11 @@ final class HostedGroups {
 
     /** The group that a feature lives in, or {@link HostedGroup#NONE}. */
     HostedGroup home(Feature<?> feature) {
-        return groups.getOrDefault(feature.group(), HostedGroup.NONE);
+        return named(feature.group());
+    }
+
+    HostedGroup named(String group) {
+        return groups.getOrDefault(group, HostedGroup.NONE);
     }
 
     /**

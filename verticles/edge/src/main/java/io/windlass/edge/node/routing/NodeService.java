@@ -60,7 +60,7 @@ public final class NodeService implements Service, RunService {
 
     /**
      * Registers a group's partitions, ordered by number. Routing to them starts when this node has
-     * the shared tables of the lowest one, and the result completes then. On an event loop if the group has split.
+     * the shared tables of the lowest one, and the result completes then. On an event loop for several of live.
      */
     public Future<Void> host(String group, List<PartitionVerticle> partitions) {
         return relays.host(group, partitions, splits().wholeFrom(partitions), partition -> {
