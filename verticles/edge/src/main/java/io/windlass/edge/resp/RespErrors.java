@@ -24,7 +24,12 @@ final class RespErrors {
         return "ERR wrong number of arguments for '" + command + "' command";
     }
 
+    /** Redis commands have no ids, so a repeated one may count twice. */
     static String of(Answer answer) {
+        return text(answer).replace("retry with the same id", "read the keys");
+    }
+
+    private static String text(Answer answer) {
         if (answer instanceof Malformed malformed) {
             return malformed.code().equals(Malformed.FORBIDDEN)
                     ? "NOPERM " + malformed.detail()

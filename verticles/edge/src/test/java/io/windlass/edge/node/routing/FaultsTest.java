@@ -164,7 +164,7 @@ class FaultsTest {
 
     private static void assertFailed(BufferedReader replies) throws IOException {
         String reply = replies.readLine();
-        assertTrue(reply.startsWith("-ERR internal error"), reply);
+        assertTrue(reply.startsWith("-ERR internal error, outcome unknown: read the keys"), reply);
     }
 
     /** The number of exceptions that were caught on the way of requests. */
