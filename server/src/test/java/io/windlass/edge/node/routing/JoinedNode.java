@@ -52,11 +52,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** One of several nodes, with its ports, in a process of a test. */
 final class JoinedNode implements AutoCloseable {
     static final List<Feature<?>> FEATURES = Features.all();
+
+    /** The time of its clock, which only a test moves. */
+    final AtomicLong timeNanos = new AtomicLong(1);
 
     /** The number of commands that may wait at once. */
     static final int COMMANDS_MAX = 1_000;
@@ -206,10 +210,10 @@ final class JoinedNode implements AutoCloseable {
     }
 
     /** Frames have the times 1, 2, 3 and so on, so that two runs give the same answers. */
-    private static final class Still implements Clock {
+    private final class Still implements Clock {
         @Override
         public long epochNanos() {
-            return 1;
+            return timeNanos.get();
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.windlass.base.client.Await;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.features.leaderboard.LeaderboardFeature;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.resp.RunBatch;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
@@ -22,6 +23,8 @@ import io.windlass.server.it.wallet.Purse.Order;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -329,6 +332,27 @@ class LeaderChangeTest {
             resume.join().run();
 
             assertEquals(Unavailable.SPLITTING, reply.join().answer());
+        }
+    }
+
+    @Test
+    void aLeaderEndsATransactionWhoseNodeHasFailed() throws Exception {
+        try (JoinedCluster cluster = funded()) {
+            JoinedNode node = cluster.node("a");
+            node.raiseFormat(1);
+            node.hostLive();
+            var lock = new KeyCommand.LockKeys(0, 0, Optional.of(((RunBatch) rename().command()).batch()));
+            Callable<Boolean> locks = () -> {
+                CompletableFuture<Reply> reply = new CompletableFuture<>();
+                node.run(
+                        () -> node.service.run(leaderboards(), any -> Plan.submit(Route.at(0), lock), reply::complete));
+                return reply.join().isAccepted();
+            };
+            assertTrue(locks.call());
+
+            node.timeNanos.set(TimeUnit.MINUTES.toNanos(1));
+
+            Await.until(locks);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.windlass.kernel.feature;
 
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 
 /** A feature that sends errands. */
@@ -9,4 +11,9 @@ public interface ErrandFeature<S> extends CausalFeature<S> {
      * ScheduledFeature#due}.
      */
     List<Errand<S>> errands(S committed);
+
+    /** The plans that the leader runs, such as those that a failed node has left. Asked again when all have ended. */
+    default List<Plan<S>> plans(S committed, Deadlines deadlines) {
+        return List.of();
+    }
 }

@@ -32,7 +32,6 @@ import io.windlass.kernel.feature.DocumentedFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.EffectFeature;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.EvictingFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.FinalFile;
@@ -67,7 +66,6 @@ public final class LeaderboardFeature
                 RedisPort,
                 ScheduledFeature<Leaderboards>,
                 EffectFeature<Leaderboards>,
-                ErrandFeature<Leaderboards>,
                 SplittableFeature<Leaderboards>,
                 SharingFeature<Leaderboards>,
                 CommittedViewFeature<Leaderboards>,

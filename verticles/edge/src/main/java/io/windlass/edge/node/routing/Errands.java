@@ -1,6 +1,7 @@
 package io.windlass.edge.node.routing;
 
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.ErrandFeature;
@@ -20,6 +21,7 @@ final class Errands<S> implements Wakeups.Task {
     private final NodeService service;
     private final ErrandFeature<S> feature;
     private boolean isCarrying;
+    private int plans;
 
     private Errands(NodeService service, ErrandFeature<S> feature) {
         this.service = service;
@@ -37,7 +39,13 @@ final class Errands<S> implements Wakeups.Task {
     @Override
     public void run(Partition partition, Supplier<Deadlines> deadlines) {
         List<Errand<S>> errands = isCarrying ? List.of() : feature.errands(partition.committed(feature));
-        if (isCarrying || !errands.isEmpty()) {
+        if (plans == 0) {
+            for (Plan<S> plan : feature.plans(partition.committed(feature), deadlines.get())) {
+                plans++;
+                service.run(feature, plan, reply -> plans--);
+            }
+        }
+        if (plans > 0 || isCarrying || !errands.isEmpty()) {
             deadlines.get().again();
         }
         if (!errands.isEmpty()) {

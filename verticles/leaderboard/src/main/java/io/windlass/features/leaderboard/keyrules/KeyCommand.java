@@ -16,6 +16,9 @@ import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.protocol.RespBatch;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
@@ -38,6 +41,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
                 KeyCommand.DeleteKey,
                 KeyCommand.RenameHash,
                 KeyCommand.LockKeys,
+                KeyCommand.MarkKeys,
                 KeyCommand.UnlockKeys,
                 KeyCommand.PurgeFields {
     Answer OK = Answer.done(out -> out.text(RespCommand.STATUS, "OK"));
@@ -92,10 +96,9 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         for (KeyRow row : committed.expired(deadlines, DeleteKey.DUE_MAX)) {
             due.add(new DeleteKey(row.tenant(), row.id(), true));
         }
-        for (int place = 0; place < committed.locks.count(); place++) {
-            KeyLock lock = committed.locks.at(place);
-            if (deadlines.isDue(lock.untilNanos())) {
-                due.add(new UnlockKeys(lock.tenant(), lock.token()));
+        for (KeyLock lock : committed.overdue(deadlines)) {
+            if (lock.work().isEmpty()) {
+                due.add(new UnlockKeys(lock.tenant(), lock.id(), lock.round()));
             }
         }
         int left = PurgeFields.DUE_FIELDS_MAX;
@@ -199,11 +202,11 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         }
     }
 
-    /** Takes a {@link KeyLock}, and answers its token. Like any write, it waits for an earlier one. */
+    /** Takes a {@link KeyLock}, and answers its id, a new one for 0. Like any write, it waits for an earlier lock. */
     @Message(value = 0x0269, format = LockKeys.FORMAT)
-    record LockKeys(int tenant) implements KeyCommand, FreesSpace {
+    record LockKeys(int tenant, long id, Optional<RespBatch> work) implements KeyCommand, FreesSpace {
         public static final int FORMAT = 5;
-        public static final String TOKEN = "token";
+        public static final String ID = "id";
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
@@ -211,9 +214,15 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         }
     }
 
-    /** Ends a {@link KeyLock}. Sent by its transaction, or by the node when it has expired. */
-    @Message(value = 0x026A, format = LockKeys.FORMAT)
-    record UnlockKeys(int tenant, long token) implements KeyCommand, FreesSpace {
+    /** Notes a step in a {@link KeyLock}, or with step 0 begins a later round. It answers the newest step. */
+    @Message(value = 0x026B, format = LockKeys.FORMAT)
+    record MarkKeys(int tenant, long id, int round, int step) implements KeyCommand, FreesSpace {
+        public static final String STEP = "step";
+        public static final Answer INTERRUPTED = new Malformed(
+                FieldType.INVALID_FIELD,
+                "",
+                "the transaction between partitions was interrupted, and may still be completed: read the keys");
+
         @Override
         public boolean isContinuation() {
             return true;
@@ -221,7 +230,33 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            return state.keys().isLockedBy(tenant, token)
+            Optional<KeyLock> lock = state.keys().lock(tenant, id);
+            if (lock.isEmpty()) {
+                return Outcome.refused(KeyRejection.NO_SUCH_KEY);
+            }
+            boolean isInTurn =
+                    step == 0 ? round > lock.get().round() : round == lock.get().round();
+            return isInTurn
+                    ? Outcome.logged(
+                            new KeyEvent.KeysMarked(Math.max(step, lock.get().step()), this))
+                    : Outcome.answered(INTERRUPTED);
+        }
+    }
+
+    /** Ends a {@link KeyLock}. Sent by its transaction, or by the node when it has expired. */
+    @Message(value = 0x026A, format = LockKeys.FORMAT)
+    record UnlockKeys(int tenant, long id, int round) implements KeyCommand, FreesSpace {
+        @Override
+        public boolean isContinuation() {
+            return true;
+        }
+
+        @Override
+        public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
+            return state.keys()
+                            .lock(tenant, id)
+                            .filter(lock -> lock.round() <= round)
+                            .isPresent()
                     ? Outcome.logged(new KeyEvent.KeysUnlocked(this))
                     : Outcome.answered(OK);
         }

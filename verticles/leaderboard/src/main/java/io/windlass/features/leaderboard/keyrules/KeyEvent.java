@@ -99,12 +99,37 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
 
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.keys().locks.put(new KeyLock(cause.tenant(), moment.sequence(), moment.timeNanos() + LEASE_NANOS));
+            state.keys()
+                    .locks
+                    .put(new KeyLock(cause.tenant(), id(moment), 0, 0, moment.timeNanos() + LEASE_NANOS, cause.work()));
         }
 
         @Override
         public Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(out -> out.number(KeyCommand.LockKeys.TOKEN, moment.sequence()));
+            return Answer.done(out -> out.number(KeyCommand.LockKeys.ID, id(moment)));
+        }
+
+        private long id(Moment moment) {
+            return cause.id() == 0 ? (moment.sequence() << Short.SIZE) + moment.partition() : cause.id();
+        }
+    }
+
+    /** A transaction between partitions has written here, or was taken over. */
+    @Message(value = 0x02EB, format = KeyCommand.LockKeys.FORMAT)
+    record KeysMarked(int step, KeyCommand.MarkKeys cause) implements KeyEvent {
+        /** Later rounds last longer, so that leaders do not take a slow step from each other for ever. */
+        private static final int LEASES_MAX = 6;
+
+        @Override
+        public void evolve(Leaderboards state, Moment moment) {
+            KeyLock lock = state.keys().locks.find(cause.tenant()).orElseThrow();
+            long until = moment.timeNanos() + KeysLocked.LEASE_NANOS * Math.min(cause.round() + 1, LEASES_MAX);
+            state.keys().locks.put(new KeyLock(lock.tenant(), lock.id(), cause.round(), step, until, lock.work()));
+        }
+
+        @Override
+        public Answer answer(Leaderboards state, Moment moment) {
+            return Answer.done(out -> out.number(KeyCommand.MarkKeys.STEP, step));
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The hashes and expiries of one partition. A deleted hash loses its name at once and its fields
@@ -79,8 +80,16 @@ public final class Keyspace {
         return source instanceof Rehearsal tables ? new RehearsedIndex<>(index, rows, tables)::between : index::between;
     }
 
-    public boolean isLockedBy(int tenant, long token) {
-        return locks.find(tenant).filter(lock -> lock.token() == token).isPresent();
+    public Optional<KeyLock> lock(int tenant, long id) {
+        return locks.find(tenant).filter(lock -> lock.id() == id);
+    }
+
+    /** The committed locks whose lease has ended. */
+    public List<KeyLock> overdue(Deadlines deadlines) {
+        return IntStream.range(0, (int) locks.count())
+                .mapToObj(locks::at)
+                .filter(lock -> deadlines.isDue(lock.untilNanos()))
+                .toList();
     }
 
     public boolean isEmpty() {

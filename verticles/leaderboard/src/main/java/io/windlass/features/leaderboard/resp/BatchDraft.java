@@ -38,8 +38,12 @@ final class BatchDraft {
 
     /** A line that fails leaves the others alone, as in Redis, unless it lacks a right or is half done. */
     Outcome<Leaderboards> decide() {
+        Optional<KeyCommand.MarkKeys> mark = KeyLease.markOf(batch);
+        if (mark.isPresent() && mark.get().decide(draft, first) instanceof Outcome.Answered) {
+            return Outcome.answered(KeyCommand.MarkKeys.INTERRUPTED);
+        }
         if (batch.watches().stream()
-                .filter(one -> !one.version().equals(RunBatch.LOCK))
+                .filter(one -> !one.version().equals(KeyLease.LOCK))
                 .anyMatch(one -> new ReadVersion(batch.tenant(), one.key()).hasChanged(one, draft, first))) {
             return Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
         }
@@ -52,6 +56,9 @@ final class BatchDraft {
                 return Outcome.answered(answer);
             }
             results.add(new Served(answer, isAudited));
+        }
+        if (!events.isEmpty()) {
+            mark.ifPresent(this::submit);
         }
         Answer all = RunBatch.pack(results);
         return events.isEmpty() ? Outcome.answered(all) : new Outcome.Logged<>(events, List.of(), Optional.of(all));

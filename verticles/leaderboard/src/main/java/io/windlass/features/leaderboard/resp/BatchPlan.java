@@ -2,11 +2,9 @@ package io.windlass.features.leaderboard.resp;
 
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.keyrules.KeyCommand.LockKeys;
-import io.windlass.features.leaderboard.keyrules.KeyCommand.UnlockKeys;
+import io.windlass.features.leaderboard.keyrules.KeyCommand.MarkKeys;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
@@ -24,25 +22,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Sends each partition its lines of a batch as one {@link RunBatch}. A line with keys in several partitions runs after
  * all lines before it, and before all later ones; {@link KeyRule#SPREAD} refuses it.
  *
- * <p>Keys that a release has spread are locked while a write depends on a read of another partition. A crash leaves the
- * steps before it, and a source is deleted only after its copy, so no write is lost.
- *
- * @param tokens those of the locks that the plan holds, by partition
+ * <p>Keys that a release has spread are locked while a write depends on a read of another partition. The
+ * {@link KeyLease} lets a leader complete such a transaction after a crash.
  */
 record BatchPlan(
         RespBatch batch,
         boolean isTransaction,
         KeyRule rule,
         boolean mayLock,
-        Map<Integer, Long> tokens,
+        KeyLease lease,
         int partitions,
         Map<Integer, Served> served) {
     static final Answer TOO_LONG = RedisArguments.refusal("an argument is too long");
@@ -53,81 +49,114 @@ record BatchPlan(
     private record Share(int partition, List<Integer> lines) {}
 
     Step<Leaderboards, Answer> begin() {
+        if (isTransaction && batch.lines().stream().anyMatch(BatchPlan::isTooLong)) {
+            return Plan.refuse(TOO_LONG);
+        }
+        List<Share> shares = shares();
+        if (!isTransaction || shares.size() < 2 || batch.lines().isEmpty()) {
+            return serve(shares);
+        }
+        boolean isWatched = !batch.watches().isEmpty();
+        if (rule == KeyRule.SPREAD || (isWatched && !mayLock)) {
+            return Plan.refuse(KeyRejection.CROSS_SLOT);
+        }
+        if (!isWatched && shares.stream().noneMatch(share -> share.partition == SEVERAL)) {
+            return serve(shares);
+        }
+        return locked(() -> serveFrom(0));
+    }
+
+    private static boolean isTooLong(Line line) {
+        return line.arguments().stream().anyMatch(word -> word.length() > HashCommands.VALUE_BYTES_MAX);
+    }
+
+    private List<Share> shares() {
         List<Share> shares = new ArrayList<>();
         Map<Integer, Share> open = new HashMap<>();
-        IntFunction<Share> shareOf = partition -> open.computeIfAbsent(partition, any -> {
+        Function<Integer, Share> opening = partition -> {
             shares.add(new Share(partition, new ArrayList<>()));
             return shares.get(shares.size() - 1);
-        });
-        List<Share> watched = batch.watches().stream()
-                .map(one -> shareOf.apply(partition(List.of(one.key()))))
-                .toList();
+        };
+        batch.watches().forEach(one -> open.computeIfAbsent(partition(List.of(one.key())), opening));
         for (int i = 0; i < batch.lines().size(); i++) {
             Line line = batch.lines().get(i);
-            if (line.arguments().stream().anyMatch(word -> word.length() > HashCommands.VALUE_BYTES_MAX)) {
-                if (isTransaction) {
-                    return Plan.refuse(TOO_LONG);
-                }
+            if (isTooLong(line)) {
                 served.put(i, new Served(TOO_LONG, false));
                 continue;
             }
             int partition =
                     partitions == 1 ? 0 : partition(CommandParts.command(line).keys(line.arguments()));
-            shareOf.apply(partition).lines.add(i);
+            open.computeIfAbsent(partition, opening).lines.add(i);
             if (partition == SEVERAL) {
                 open.clear();
             }
         }
-        if (!isTransaction || shares.size() < 2 || batch.lines().isEmpty()) {
-            return serve(shares);
-        }
-        if (rule == KeyRule.SPREAD || (!watched.isEmpty() && !mayLock)) {
-            return Plan.refuse(KeyRejection.CROSS_SLOT);
-        }
-        if (watched.isEmpty() && shares.stream().noneMatch(share -> share.partition == SEVERAL)) {
-            return serve(shares);
-        }
-        List<Share> checks = watched.stream()
-                .map(share -> new Share(share.partition, List.of()))
-                .distinct()
-                .toList();
-        return locked(
-                batch,
-                () -> serve(checks)
-                        .then(() -> inner(List.of(), batch.lines(), served).serve(shares)));
+        return shares;
     }
 
     private BatchPlan inner(List<WatchedKey> watches, List<Line> lines, Map<Integer, Served> results) {
-        return new BatchPlan(batch.with(watches, lines), true, rule, mayLock, tokens, partitions, results);
+        return new BatchPlan(batch.with(watches, lines), true, rule, mayLock, lease, partitions, results);
     }
 
-    /** Locks the partitions of a part in their order, so that no two plans wait for each other. */
-    private Step<Leaderboards, Answer> locked(RespBatch part, Supplier<Step<Leaderboards, Answer>> steps) {
-        if (!mayLock || !tokens.isEmpty() || part.lines().stream().allMatch(CommandParts::isRead)) {
-            return steps.get();
+    /** Runs the steps of the whole batch after its watches, under its locks if it needs them. */
+    private Step<Leaderboards, Answer> locked(Supplier<Step<Leaderboards, Answer>> steps) {
+        List<Integer> homes = homes();
+        if (lease.isHeld() || !mayLock || batch.lines().stream().allMatch(CommandParts::isRead)) {
+            return check(batch.watches().isEmpty() ? List.of() : homes).then(steps);
         }
-        List<Integer> homes = CommandParts.keys(part)
+        // The check also finds that a leader has dropped the transaction, whose last lock was late.
+        return lease.lock(homes, batch)
+                .then(() -> check(homes))
+                .then(ready -> steps.get().transform(this::end), why -> lease.unlock(homes, why))
+                .transform(lease::forget);
+    }
+
+    private Step<Leaderboards, Answer> check(List<Integer> homes) {
+        return serve(homes.stream().map(home -> new Share(home, List.of())).toList());
+    }
+
+    private List<Integer> homes() {
+        return CommandParts.keys(batch)
                 .map(key -> partition(List.of(key)))
                 .distinct()
                 .sorted()
                 .toList();
-        return Plan.each(homes, this::lock)
-                .then(steps)
-                .transform(end ->
-                        Plan.each(List.copyOf(tokens.keySet()), this::unlock).map(all -> end));
     }
 
-    private Step<Leaderboards, Answer> lock(int partition) {
-        return Plan.submit(Route.at(partition), new LockKeys(batch.tenant())).map(answer -> {
-            tokens.put(partition, AnswerNumbers.of(answer, LockKeys.TOKEN));
-            return answer;
+    private Step<Leaderboards, Answer> end(Answer answer) {
+        return KeyLease.isInterruption(answer)
+                ? resume().transform(any -> Plan.refuse(MarkKeys.INTERRUPTED))
+                : lease.unlock(homes(), answer);
+    }
+
+    /** Completes a locked transaction, or drops it if it has written nothing. */
+    Step<Leaderboards, Answer> resume() {
+        return lease.takeOver(homes())
+                .then(step -> step == 0 ? Plan.done(Plan.OK) : resume(step))
+                .transform(end -> KeyLease.isInterruption(end) ? Plan.done(end) : lease.unlock(homes(), end));
+    }
+
+    /** Only deletions and moves write more than once in a step, and both can be repeated. */
+    private Step<Leaderboards, Answer> resume(int step) {
+        Share last = shares().get(step - 1);
+        List<Line> lines = new ArrayList<>(batch.lines());
+        int index = last.lines.get(0);
+        Line line = lines.get(index);
+        if (RunBatch.MOVING.contains(line.name())) {
+            // RENAMENX would find its own copy.
+            lines.set(index, new Line("RENAME", line.arguments()));
+        }
+        boolean isWhole = last.partition != SEVERAL || RunBatch.GROWING.contains(line.name());
+        return inner(batch.watches(), lines, new TreeMap<>()).serveFrom(isWhole ? step : step - 1);
+    }
+
+    /** Serves the shares from an index on, each as a step of the lease. The watches are checked already. */
+    private Step<Leaderboards, Answer> serveFrom(int first) {
+        List<Share> shares = shares();
+        return CommandParts.inTurn(IntStream.range(first, shares.size()).iterator(), index -> {
+            lease.beginStep(index + 1);
+            return inner(List.of(), batch.lines(), served).serve(shares.get(index));
         });
-    }
-
-    /** After a failure the lock expires. */
-    private Step<Leaderboards, Answer> unlock(int partition) {
-        return Plan.submit(Route.at(partition), new UnlockKeys(batch.tenant(), tokens.remove(partition)))
-                .recover(why -> Plan.done(Plan.OK));
     }
 
     private int partition(List<String> keys) {
@@ -144,11 +173,9 @@ record BatchPlan(
         if (share.partition == SEVERAL) {
             return across(share.lines.get(0));
         }
-        Stream<WatchedKey> lock =
-                Stream.ofNullable(tokens.get(share.partition)).map(token -> new WatchedKey("", token, RunBatch.LOCK));
         RunBatch command = new RunBatch(batch.with(
                 Stream.concat(
-                                lock,
+                                lease.watch(),
                                 batch.watches().stream()
                                         .filter(one -> partition(List.of(one.key())) == share.partition))
                         .toList(),
@@ -191,9 +218,8 @@ record BatchPlan(
 
     /** Runs the plan of a line here, between partitions. */
     private Step<Leaderboards, Answer> stepwise(int index, Line line) {
-        return locked(
-                batch.with(List.of(), List.of(line)),
-                () -> withRights(index, CommandParts.steps(batch.tenant(), line, partitions)));
+        return inner(List.of(), List.of(line), new TreeMap<>())
+                .locked(() -> withRights(index, CommandParts.steps(batch.tenant(), line, partitions)));
     }
 
     /** Gives the batches that a plan submits the rights of the client. */
@@ -227,7 +253,8 @@ record BatchPlan(
     /** The line has an entry already if one of its parts was audited. */
     private Step<Leaderboards, Answer> finish(int index, Step<Leaderboards, Answer> steps) {
         return steps.transform(answer -> {
-            served.put(index, new Served(answer, served.containsKey(index)));
+            boolean isOpen = lease.isHeld() && KeyLease.isInterruption(answer);
+            served.put(index, new Served(isOpen ? MarkKeys.INTERRUPTED : answer, served.containsKey(index)));
             // A later line may delete the sources of a copy that has failed.
             boolean goesOn = !isTransaction
                     || answer instanceof Rejected

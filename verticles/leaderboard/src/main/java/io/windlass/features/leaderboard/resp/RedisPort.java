@@ -5,9 +5,11 @@ import io.windlass.features.leaderboard.core.KeyHomes;
 import io.windlass.features.leaderboard.core.KeyRule;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.keyspace.KeyLock;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.ErrandFeature;
 import io.windlass.kernel.feature.RespFeature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespBatch;
@@ -15,6 +17,7 @@ import io.windlass.kernel.protocol.RespBatch.Served;
 import io.windlass.kernel.protocol.RespBatch.WatchedKey;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -24,7 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The part of the leaderboards' feature that serves the Redis port. */
-public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<Leaderboards>, KeyWaits {
+public interface RedisPort
+        extends RespFeature<Leaderboards>, RespBatch.Planner<Leaderboards>, ErrandFeature<Leaderboards>, KeyWaits {
     @Override
     default Outcome<Leaderboards> decide(Command<Leaderboards> command, Leaderboards decided, Moment moment) {
         return KeyCommand.decide(command, decided, moment);
@@ -87,9 +91,32 @@ public interface RedisPort extends RespFeature<Leaderboards>, RespBatch.Planner<
         boolean isRead = batch.lines().stream().allMatch(CommandParts::isRead);
         return partitions -> (isRead ? homes.read(tagged) : homes.fix(tagged, partitions)).then(rule -> {
             boolean mayLock = rule != KeyRule.SPREAD && edge.writes(KeyCommand.LockKeys.FORMAT);
-            BatchPlan plan =
-                    new BatchPlan(batch, isTransaction, rule, mayLock, new TreeMap<>(), rule.used(partitions), served);
+            BatchPlan plan = new BatchPlan(
+                    batch,
+                    isTransaction,
+                    rule,
+                    mayLock,
+                    new KeyLease(batch.tenant(), 0, 0),
+                    rule.used(partitions),
+                    served);
             return KeyRoutes.under(rule, batch.tenant(), plan.begin());
         });
+    }
+
+    @Override
+    default List<Plan<Leaderboards>> plans(Leaderboards committed, Deadlines deadlines) {
+        return committed.keys().overdue(deadlines).stream()
+                .filter(lock -> lock.work().isPresent())
+                .map(lock -> resume(lock, KeyRule.of(committed).orElse(KeyRule.COLONS)))
+                .toList();
+    }
+
+    private static Plan<Leaderboards> resume(KeyLock lock, KeyRule rule) {
+        return partitions -> {
+            KeyLease lease = new KeyLease(lock.tenant(), lock.id(), lock.round());
+            BatchPlan plan =
+                    new BatchPlan(lock.work().orElseThrow(), true, rule, true, lease, partitions, new TreeMap<>());
+            return KeyRoutes.under(rule, lock.tenant(), plan.resume());
+        };
     }
 }

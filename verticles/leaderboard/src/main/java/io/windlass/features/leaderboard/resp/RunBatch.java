@@ -38,20 +38,14 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
             "one step reads and writes at most " + Drafts.ROWS_MAX + " members and fields: send it in parts");
 
     private static final Set<String> OPENING = Set.of("HSET", "HMSET", "HSETNX", "HINCRBY");
-    private static final Set<String> GROWING = Set.of("ZADD", "ZINCRBY", "ZUNIONSTORE", "ZINTERSTORE");
+    static final Set<String> GROWING = Set.of("ZADD", "ZINCRBY", "ZUNIONSTORE", "ZINTERSTORE");
     static final Set<String> MOVING = Set.of("RENAME", "RENAMENX");
     private static final int WORD_BYTES = 16;
     private static final String AUDITED = "audited";
 
-    /** The version of a watch that stands for a lock, whose token is its sequence. */
-    static final String LOCK = "lock";
-
-    private static final Answer LOCK_EXPIRED =
-            RedisArguments.refusal("the transaction between partitions took too long, and has stopped");
-
     @Override
     public boolean isContinuation() {
-        return batch.watches().stream().anyMatch(one -> one.version().equals(LOCK));
+        return KeyLease.markOf(batch).isPresent();
     }
 
     @Override
@@ -115,11 +109,6 @@ public record RunBatch(RespBatch batch) implements RecordCommand<Leaderboards> {
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        if (batch.watches().stream()
-                .anyMatch(one ->
-                        one.version().equals(LOCK) && !state.keys().isLockedBy(batch.tenant(), one.sequence()))) {
-            return Outcome.answered(LOCK_EXPIRED);
-        }
         try {
             return new BatchDraft(batch, state.drafts().begin(), moment).decide();
         } catch (Rehearsal.ExhaustedException tooMuch) {

@@ -214,9 +214,10 @@ class KeyRuleTest {
     }
 
     @Test
-    void aRenameThatOutlastsItsLocksDeletesNothing() {
+    void aRenameThatIsTooLargeToStoreAndOutlastsItsLocksDeletesNothing() {
         send("ZADD game 1 a");
-        RespBatch batch = new RespBatch(0, List.of(""), List.of(), List.of(line("RENAME game u1")));
+        List<Line> lines = List.of(line("RENAME game u1"), line("ZREM u1" + " nobody".repeat(10_000)));
+        RespBatch batch = new RespBatch(0, List.of(""), List.of(), lines);
         var step = feature.serve(edge, batch, true, new TreeMap<>()).begin(PARTITIONS);
         while (holders("u1").isEmpty()) {
             step = Plans.next(step, group);
@@ -327,11 +328,11 @@ class KeyRuleTest {
                 : served.values().stream().map(one -> text(one.answer())).collect(Collectors.joining(" "));
     }
 
-    private static String text(Answer answer) {
+    static String text(Answer answer) {
         return JsonText.of(answer).replaceAll("DONE .\"\\w+\":(-?\\d+)}", "$1");
     }
 
-    private static Line line(String text) {
+    static Line line(String text) {
         List<String> words = List.of(text.split(" "));
         return new Line(words.get(0), words.subList(1, words.size()));
     }
