@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * share a leader, which saves a transfer between them the network.
  *
  * <p>If the preferred node gave up leadership while running, for example at an operator's request,
- * the wait is 300 s. Used on one event loop.
+ * the wait is 300 s, unless it still leads the partition that this one follows. Used on one event loop.
  */
 public final class PreferredLeader {
     /** The number of consecutive checks in which the preferred node must be reachable. */
@@ -71,7 +71,7 @@ public final class PreferredLeader {
             looks++;
         } else if (standing.leader().isPresent()) {
             boolean leads = standing.leader().get().equals(preferred);
-            patience = leads ? PEACE_LOOKS : STEADY_LOOKS;
+            patience = leads && followed == partition ? PEACE_LOOKS : STEADY_LOOKS;
             looks = 0;
         }
         return looks > 0 && looks % patience == 0 ? Optional.of(preferred) : Optional.empty();

@@ -1,5 +1,12 @@
 package io.windlass.server.replica;
 
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
+import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.Map;
+import io.windlass.kernel.placement.Placement;
+import io.windlass.kernel.placement.NodeReport;
+import io.windlass.kernel.placement.PlacementSettings;
 import static io.windlass.server.replica.PreferredLeader.PEACE_LOOKS;
 import static io.windlass.server.replica.PreferredLeader.STEADY_LOOKS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -59,6 +66,21 @@ class PreferredLeaderTest {
         for (int look = 0; look < PEACE_LOOKS; look++) {
             assertEquals(Optional.empty(), third.look(LEADS, ClusterView.EMPTY, 5));
         }
+    }
+
+    @Test
+    void moneyReturnsToTheSharedLeaderSoonAfterAnElection() {
+        var settings = new PlacementSettings("a", "", "", "", NODES, 0, 1, List.of());
+        var none = new TreeSet<Integer>();
+        var leads = new TreeMap<>(Map.of(1, new Lead(1, NODES, new TreeMap<>())));
+        var report = new NodeReport(settings, 5, "", 0, none, none, leads, none, none, false);
+        var view = new ClusterView(Placement.NONE, new TreeMap<>(Map.of("a", report)));
+        PreferredLeader third = of(3);
+        third.look(START.following(Optional.of("a")), view, 5);
+        for (int look = 1; look < STEADY_LOOKS; look++) {
+            assertEquals(Optional.empty(), third.look(LEADS, view, 5));
+        }
+        assertEquals(Optional.of("a"), third.look(LEADS, view, 5));
     }
 
     @Test

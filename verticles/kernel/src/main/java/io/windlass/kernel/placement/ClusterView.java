@@ -27,7 +27,7 @@ public final class ClusterView {
     private final SortedMap<String, NodeReport> reports;
     private final Map<Integer, String> leaders = new HashMap<>();
 
-    ClusterView(Placement placement, SortedMap<String, NodeReport> reports) {
+    public ClusterView(Placement placement, SortedMap<String, NodeReport> reports) {
         this.placement = placement;
         this.reports = Collections.unmodifiableSortedMap(reports);
         reports.forEach((node, report) -> report.leads().forEach((partition, lead) -> {
