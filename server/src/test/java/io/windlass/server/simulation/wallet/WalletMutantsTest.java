@@ -27,7 +27,7 @@ class WalletMutantsTest {
                                     CHANNEL + "Courier.java",
                                     "way.taken = Math.max(way.taken, before + count);",
                                     "way.taken = last;")
-                            .tryingFirst(36),
+                            .tryingFirst(114),
                     ""),
             new Planted(
                     "a receiver does not note what it has taken",
@@ -52,7 +52,10 @@ class WalletMutantsTest {
             new Planted(
                     "a run counts as taken though its receiver has refused it",
                     new SourceMutant(
-                            CHANNEL + "RunCourier.java", "queue.confirm(received);", "queue.confirm(run.last());"),
+                                    CHANNEL + "RunCourier.java",
+                                    "queue.confirm(received);",
+                                    "queue.confirm(run.last());")
+                            .tryingFirst(94),
                     ""),
             new Planted(
                     "a new leader does not read the missing steps from its log",
