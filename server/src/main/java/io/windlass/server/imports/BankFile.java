@@ -49,7 +49,7 @@ final class BankFile {
             amounts.add(sided);
             String currency = currency(row, sided.amount());
             sided.amount().teach(mark, currency);
-            for (Column column : List.of(Column.FEE, Column.BALANCE)) {
+            for (Column column : List.of(Column.FEE, Column.NET, Column.BALANCE)) {
                 written(row, column).ifPresent(amount -> amount.teach(mark, currency));
             }
         }
@@ -225,7 +225,7 @@ final class BankFile {
                     heading.cell(row, Column.DESCRIPTION),
                     heading.cell(row, Column.PARTY),
                     amount,
-                    fee(row, amount, charged),
+                    fee(row, amount, net(row, amount), charged),
                     currency(row, amounts.get(i).amount()),
                     value(row, Column.BALANCE)));
         }
@@ -236,22 +236,33 @@ final class BankFile {
         return entries;
     }
 
-    private BigDecimal fee(Row row, BigDecimal amount, BankOptions.ChargedFee charged) throws UnclearFileException {
-        BigDecimal fee = value(row, Column.FEE).orElse(BigDecimal.ZERO);
-        Optional<BigDecimal> net = heading.has(Column.FEE) ? value(row, Column.NET) : Optional.empty();
-        if (net.isEmpty() || options.chargedFee.isPresent()) {
-            return switch (charged) {
-                case POSITIVE -> fee;
-                case NEGATIVE -> fee.negate();
-                case INCLUDED -> BigDecimal.ZERO;
-            };
+    /** The net amount with the sign of the account's change. If neither has a sign, it has the side of the amount. */
+    private Optional<BigDecimal> net(Row row, BigDecimal amount) throws UnclearFileException {
+        boolean isUnsignedDebit = amount.signum() < 0
+                && written(row, Column.AMOUNT).filter(WrittenAmount::isNegative).isEmpty();
+        return value(row, Column.NET)
+                .map(net -> options.flips() || (isUnsignedDebit && net.signum() > 0) ? net.negate() : net);
+    }
+
+    /** A net amount proves the fee, and tells its sign unless an option does. */
+    private BigDecimal fee(Row row, BigDecimal amount, Optional<BigDecimal> net, BankOptions.ChargedFee charged)
+            throws UnclearFileException {
+        BigDecimal written = value(row, Column.FEE).orElse(BigDecimal.ZERO);
+        BigDecimal fee = switch (charged) {
+            case POSITIVE -> written;
+            case NEGATIVE -> written.negate();
+            case INCLUDED -> BigDecimal.ZERO;
+        };
+        BigDecimal difference = net.map(amount::subtract).orElse(fee);
+        if (difference.compareTo(fee) == 0
+                || (options.chargedFee.isEmpty() && difference.compareTo(fee.negate()) == 0)) {
+            return difference;
         }
-        BigDecimal difference = amount.subtract(options.flips() ? net.get().negate() : net.get());
-        if (difference.abs().compareTo(fee.abs()) != 0) {
-            throw new UnclearFileException(
-                    row.number(), "the amount and the fee do not give the net amount " + net.get());
-        }
-        return difference;
+        throw new UnclearFileException(
+                row.number(),
+                "the amount and the fee do not give the net amount " + heading.cell(row, Column.NET)
+                        + (heading.has(Column.FEE) ? "" : "; name the column of the fee with --column fee=NAME")
+                        + ". --column net= leaves out this check");
     }
 
     /** Checks the stated balances. A day's rows may be written newest first, or in no order. */

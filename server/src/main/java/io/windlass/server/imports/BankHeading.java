@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The heading of a bank's table.
@@ -90,6 +91,15 @@ record BankHeading(Row row, Map<Column, Integer> places) {
             this.names = names;
         }
 
+        /** A net amount may have the name of an amount before or after its own. */
+        private Stream<String> names(boolean takesAll) {
+            Stream<String> own = Arrays.stream(names.split(" ", -1)).takeWhile(name -> takesAll || !name.equals("|"));
+            return this != NET
+                    ? own
+                    : own.flatMap(
+                            net -> AMOUNT.names(true).flatMap(amount -> Stream.of(net, net + amount, amount + net)));
+        }
+
         String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -109,8 +119,7 @@ record BankHeading(Row row, Map<Column, Integer> places) {
         for (Column column : Column.values()) {
             String given = named.get(column);
             if (given == null) {
-                Arrays.stream(column.names.split(" ", -1))
-                        .takeWhile(name -> takesAll || !name.equals("|"))
+                column.names(takesAll)
                         .filter(cells::contains)
                         .findFirst()
                         .ifPresent(name -> places.put(column, cells.indexOf(name)));

@@ -96,6 +96,29 @@ class BankFormatsTest {
     }
 
     @Test
+    void aRowThatDisagreesWithItsNetAmountIsRefused() throws IOException {
+        for (String net : List.of("Net", "Net Amount", "Nettobetrag", "Montant net")) {
+            String file = "Date,Amount (EUR),Charge," + net + "\n2026-03-02,-5,0,-5\n2026-03-14,100,3,97.00\n";
+            refused(file, "net amount 97.00");
+            assertEquals("92", change(file, "--column=fee=Charge"));
+            assertEquals("95", change(file, "--column=net="));
+            for (String wrong : List.of("--charged-fee=negative", "--charged-fee=included")) {
+                assertThrows(UnclearFileException.class, () -> change(file, "--column=fee=Charge", wrong));
+            }
+        }
+    }
+
+    @Test
+    void aNetAmountWithoutASignHasTheSideOfItsRow() throws IOException {
+        assertEquals("1", change("date,amount,dc,fee,net\n2026-01-02,€5,C,1,4\n2026-01-03,€2,D,1,3"));
+    }
+
+    @Test
+    void aQuotedFooterMayHaveManyLines() throws IOException {
+        assertEquals("-2", change("date,amount,note\n2026-01-03,-€2\n,,\"" + "Notice\n".repeat(30) + "\"\n"));
+    }
+
+    @Test
     void aColumnMayNameTheSide() throws IOException {
         assertEquals("3", change("date,amount,dc\n2026-01-02,€5,C\n2026-01-03,€2,D"));
         assertEquals("-2", change("date,amount,type\n2026-01-02,€2,Debit"));

@@ -17,7 +17,7 @@ import org.apache.commons.csv.CSVRecord;
 /** Reads the rows of a {@link CsvFile} (RFC 4180) one by one, and skips empty ones. */
 public final class CsvReader implements Closeable {
     /** A quoted cell may contain line breaks; this limit keeps it from swallowing the file. */
-    private static final int LINES_PER_ROW = 14;
+    private static final int LINES_PER_ROW = 40;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
