@@ -50,6 +50,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             SearchCommand.class,
             PaymentsCommand.class,
             RoomsCommand.class,
+            DeliveriesCommand.class,
             NightsCommand.class,
             SizesCommand.class
         })

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -19,12 +19,10 @@ import java.util.stream.Stream;
  */
 final class DeliveryIndex implements RecordFollower<Delivery> {
     /** The concurrent deliveries of a new or failing webhook. */
-    private static final int AT_ONCE_MIN = 4;
+    static final int AT_ONCE_MIN = 4;
 
-    private static final int AT_ONCE_MAX = 64;
-
-    /** The wider windows share so many requests, which leaves most of the node's to other webhooks. */
-    private static final int AT_ONCE_SHARED = 256;
+    /** The wider windows share so many requests, which leaves half of the node's to other webhooks. */
+    private static final int AT_ONCE_SHARED = 512;
 
     /** The finished deliveries that a webhook keeps while memory is short. */
     private static final int KEPT_MIN = 20;
@@ -89,10 +87,10 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     }
 
     /** Returns the due deliveries within the window of each webhook. */
-    List<Delivery> due(Deadlines deadlines, Function<Webhook.Id, Tally> tallies) {
+    List<Delivery> due(Deadlines deadlines, ToLongBiFunction<Webhook.Id, Long> width) {
         List<List<Turn>> windows = lines.values().stream()
                 .map(line -> line.waiting.keySet().stream()
-                        .limit(window(line, tallies))
+                        .limit(window(line, width))
                         .toList())
                 .toList();
         long wide = windows.stream().filter(turns -> turns.size() > AT_ONCE_MIN).count();
@@ -104,19 +102,15 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
                 .toList();
     }
 
-    /** Each success widens the window by one, and each delivery that waits for a retry narrows it by one. */
-    private long window(Line line, Function<Webhook.Id, Tally> tallies) {
-        if (line.waiting.size() <= AT_ONCE_MIN) {
-            return AT_ONCE_MIN;
-        }
-        Tally tally = tallies.apply(rows.at(line.waiting.firstKey().row).id().webhook());
-        if (tally.failures() > 0) {
-            return AT_ONCE_MIN;
+    /** A message that the receiver keeps refusing while it accepts others says nothing about its load. */
+    private long window(Line line, ToLongBiFunction<Webhook.Id, Long> width) {
+        if (line.waiting.size() <= 1) {
+            return 1;
         }
         long retried = line.waiting.values().stream()
-                .filter(one -> one.retry().attempts() > 0)
+                .filter(one -> one.retry().attempts() > 0 && one.refusals() <= 1)
                 .count();
-        return Math.max(AT_ONCE_MIN, Math.min(AT_ONCE_MAX, AT_ONCE_MIN + tally.delivered()) - retried);
+        return width.applyAsLong(rows.at(line.waiting.firstKey().row).id().webhook(), retried);
     }
 
     /** Returns some deliveries of the webhooks whose numbers pass {@code isRemoved}. */

@@ -14,11 +14,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** A request to add a webhook. The node generates the secret. */
-record NewWebhook(Webhook.Id webhook, Webhook.Wish wish) {
+record NewWebhook(
+        Webhook.Id webhook,
+        Webhook.Wish wish,
+        @Webhook.Concurrency Optional<Integer> maxConcurrency) {
     Read<Command<Webhooks>> command(Entropy entropy) {
-        return Urls.hasMask(wish.url())
-                ? Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"))
-                : Read.good(new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy)));
+        if (Urls.hasMask(wish.url())) {
+            return Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"));
+        }
+        var put = new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy));
+        return Read.good(
+                maxConcurrency.isEmpty() ? put : new WebhooksCommand.PutLimitedWebhook(put, maxConcurrency.get()));
     }
 
     /** Starts a new cursor no later than the present ends of the other logs, whose clocks may lag. */

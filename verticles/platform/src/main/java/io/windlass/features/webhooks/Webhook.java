@@ -9,6 +9,10 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.webhook.StandardWebhooks;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +25,20 @@ import java.util.Optional;
  */
 record Webhook(Id id, Wish wish, long number, String secret) {
     static final RecordTable<Id, Webhook> ROWS = RecordTable.of("webhooks", Id.class, Webhook.class);
+
+    static final int CONCURRENCY_DEFAULT = 200;
+
+    /** The setting {@code max_concurrency}. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    @Property(
+            value = "The most requests in flight: " + CONCURRENCY_DEFAULT
+                    + " until it is set. A PUT without it keeps it.",
+            example = "16",
+            min = 1,
+            max = Subscription.WINDOW,
+            omitted = true)
+    @interface Concurrency {}
 
     /** Identifies a webhook. */
     record Id(
@@ -68,6 +86,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     record Shown(
             Id id,
             Wish wish,
+            @Concurrency Optional<Integer> maxConcurrency,
 
             @Property(
                     value = "The signing secret: whsec_ and base64. It is returned"
@@ -80,9 +99,13 @@ record Webhook(Id id, Wish wish, long number, String secret) {
             List<String> warnings)
             implements RecordDocument {}
 
-    Shown shown(Webhooks state, boolean hasSecret) {
+    Shown shown(Webhooks state, boolean hasSecret, Optional<Integer> maxConcurrency) {
         return new Shown(
-                id, wish.masked(), hasSecret ? Optional.of(secret) : Optional.empty(), state.own.warnings(wish));
+                id,
+                wish.masked(),
+                maxConcurrency,
+                hasSecret ? Optional.of(secret) : Optional.empty(),
+                state.own.warnings(wish));
     }
 
     /** The names of a tenant's webhooks, in the order in which they were added. */

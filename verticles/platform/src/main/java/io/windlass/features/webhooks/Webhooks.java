@@ -86,7 +86,7 @@ public final class Webhooks {
     }
 
     Standing standing(Webhook.Id webhook) {
-        return standings.find(webhook).orElseGet(() -> new Standing(webhook, false, "", 0));
+        return standings.find(webhook).orElseGet(() -> new Standing(webhook, false, "", 0, Optional.empty()));
     }
 
     Cursor cursor(Webhook.Id webhook) {
@@ -183,11 +183,19 @@ public final class Webhooks {
 
     /** The due deliveries. Those of failing webhooks come last, since the requests in flight are limited. */
     Stream<Delivery> sendable(Deadlines deadlines) {
-        Map<Long, List<Delivery>> byFailures = index.due(deadlines, this::tally).stream()
+        Map<Long, List<Delivery>> byFailures = index.due(deadlines, this::window).stream()
                 .filter(one -> !isPaused(one.id().webhook()))
                 .collect(Collectors.groupingBy(
                         one -> tally(one.id().webhook()).failures(), TreeMap::new, Collectors.toList()));
         return byFailures.values().stream().flatMap(List::stream);
+    }
+
+    /** Each success widens the window by one, and each of the {@code retried} deliveries narrows it by one. */
+    private long window(Webhook.Id webhook, long retried) {
+        Tally tally = tally(webhook);
+        int max = standing(webhook).maxConcurrency().orElse(Webhook.CONCURRENCY_DEFAULT);
+        int min = Math.min(max, DeliveryIndex.AT_ONCE_MIN);
+        return tally.failures() > 0 ? min : Math.max(min, Math.min(max, min + tally.delivered()) - retried);
     }
 
     private boolean isPaused(Webhook.Id webhook) {

@@ -52,7 +52,8 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             if (before.isPresent()
                     && before.get().wish().equals(wish)
                     && !state.standing(webhook).isDisabled()) {
-                return Outcome.answered(Answer.done(before.get().shown(state, false)));
+                return Outcome.answered(Answer.done(
+                        before.get().shown(state, false, state.standing(webhook).maxConcurrency())));
             }
             if (before.isPresent()) {
                 return Outcome.logged(new WebhooksEvent.WebhookPut(this, false));
@@ -313,6 +314,30 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             return webhooks.stream().allMatch(state::isForgettable)
                     ? Outcome.logged(new WebhooksEvent.WebhooksForgotten(this))
                     : Outcome.answered(Answer.done());
+        }
+    }
+
+    /** A {@link PutWebhook} that also sets the most requests in flight. */
+    @Message(value = 0x0A18, format = 5)
+    record PutLimitedWebhook(PutWebhook put, int maxConcurrency) implements WebhooksCommand, Edit<Webhooks>, AddsRows {
+        @Override
+        public Growth growth(Webhooks state) {
+            return put.growth(state);
+        }
+
+        @Override
+        public Optional<Document> edited(Webhooks state) {
+            return put.edited(state);
+        }
+
+        @Override
+        public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
+            Outcome<Webhooks> plain = put.decide(state, moment);
+            boolean isNew = !state.webhooks.contains(put.webhook());
+            boolean keepsLimit = state.standing(put.webhook()).maxConcurrency().equals(Optional.of(maxConcurrency));
+            return plain instanceof Outcome.Answered<Webhooks> && (isNew || keepsLimit)
+                    ? plain
+                    : Outcome.logged(new WebhooksEvent.LimitedWebhookPut(this, isNew));
         }
     }
 }

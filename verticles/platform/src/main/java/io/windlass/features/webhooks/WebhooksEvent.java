@@ -42,9 +42,12 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
 
         @Override
         public Answer answer(Webhooks state, Moment moment) {
-            return isNew
-                    ? Answer.created(made(moment).shown(state, true))
-                    : Answer.done(made(moment).shown(state, false));
+            return answer(state, moment, Optional.empty());
+        }
+
+        private Answer answer(Webhooks state, Moment moment, Optional<Integer> maxConcurrency) {
+            Webhook.Shown shown = made(moment).shown(state, isNew, maxConcurrency);
+            return isNew ? Answer.created(shown) : Answer.done(shown);
         }
 
         private Webhook made(Moment moment) {
@@ -169,8 +172,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Webhook before = state.webhooks.find(cause.webhook()).orElseThrow();
             state.webhooks.put(new Webhook(before.id(), before.wish(), before.number(), cause.secret()));
-            state.standings.put(new Standing(
-                    before.id(), state.standing(before.id()).isDisabled(), before.secret(), until(moment)));
+            state.standings.put(state.standing(before.id()).rotated(before.secret(), until(moment)));
         }
 
         @Override
@@ -314,6 +316,22 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         @Override
         public void evolve(Webhooks state, Moment moment) {
             cause.webhooks().forEach(state::forget);
+        }
+    }
+
+    /** A webhook was stored with the most requests that it may have in flight. */
+    @Message(value = 0x0AA0, format = 5)
+    record LimitedWebhookPut(WebhooksCommand.PutLimitedWebhook cause, boolean isNew) implements WebhooksEvent {
+        @Override
+        public void evolve(Webhooks state, Moment moment) {
+            WebhooksEvent plain = isNew ? new WebhookAdded(cause.put()) : new WebhookPut(cause.put(), false);
+            plain.evolve(state, moment);
+            state.standings.put(state.standing(cause.put().webhook()).limitedTo(cause.maxConcurrency()));
+        }
+
+        @Override
+        public Answer answer(Webhooks state, Moment moment) {
+            return new WebhookPut(cause.put(), isNew).answer(state, moment, Optional.of(cause.maxConcurrency()));
         }
     }
 }

@@ -52,6 +52,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
             String webhookId,
 
             Webhook.Wish wish,
+            @Webhook.Concurrency Optional<Integer> maxConcurrency,
 
             @Property("Whether it has answered 410; a PUT enables it again.")
             boolean disabled)
@@ -64,6 +65,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
             return new Entry(
                     webhook.id().webhookId(),
                     webhook.wish().masked(),
+                    state.standing(webhook.id()).maxConcurrency(),
                     state.standing(webhook.id()).isDisabled());
         }
     }

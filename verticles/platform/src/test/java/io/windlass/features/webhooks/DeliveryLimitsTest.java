@@ -50,12 +50,42 @@ class DeliveryLimitsTest {
     @Test
     void theWindowWidensWhileDeliveriesSucceedAndNarrowsAfterFailures() {
         put("w");
-        announce(400);
+        announce(500);
         assertEquals(
-                List.of(4, 8, 16, 32, 64, 64, 4, 4),
-                Stream.of(200, 200, 200, 200, 200, 503, 200, 200)
+                List.of(4, 8, 16, 32, 64, 128, 200, 4, 4),
+                Stream.of(200, 200, 200, 200, 200, 200, 503, 200, 200)
                         .map(this::answer)
                         .toList());
+    }
+
+    @Test
+    void theSettingBoundsTheWindowUntilItIsChanged() {
+        String created = limit(1);
+        assertTrue(created.contains("\"max_concurrency\":1,\"secret\""), created);
+        announce(60);
+        assertEquals(
+                List.of(1, 1, 1), Stream.of(200, 200, 200).map(this::answer).toList());
+
+        limit(10);
+        put("w");
+        called.call("POST" + HOOK + "/secret", "webhook_id", "w");
+        assertTrue(called.call("GET" + HOOK, "webhook_id", "w").contains("\"max_concurrency\":10"));
+        assertEquals(
+                List.of(7, 10, 10), Stream.of(200, 200, 200).map(this::answer).toList());
+        FeatureContract.checkReplay(feature, live, live.log().size() / 2);
+    }
+
+    private String limit(long max) {
+        return called.call(
+                "PUT" + HOOK,
+                "webhook_id",
+                "w",
+                "url",
+                "http://127.0.0.1:9/",
+                "events",
+                List.of("a"),
+                "max_concurrency",
+                max);
     }
 
     @Test
@@ -63,10 +93,10 @@ class DeliveryLimitsTest {
         for (int i = 0; i < 16; i++) {
             put("w" + i);
         }
-        announce(60);
+        announce(100);
         assertEquals(
-                List.of(64, 128, 256, 256),
-                Stream.of(200, 200, 200, 200).map(this::answer).toList());
+                List.of(64, 128, 256, 512, 512),
+                Stream.of(200, 200, 200, 200, 200).map(this::answer).toList());
     }
 
     @Test

@@ -43,8 +43,10 @@ class SignatureTest {
                 0,
                 0,
                 0);
-        HttpCall first = webhook.request(news, new Standing(webhook.id(), false, "", 0), 5_000_000_000L);
-        HttpCall second = webhook.request(news, new Standing(webhook.id(), false, "", 0), 6_000_000_000L);
+        HttpCall first =
+                webhook.request(news, new Standing(webhook.id(), false, "", 0, Optional.empty()), 5_000_000_000L);
+        HttpCall second =
+                webhook.request(news, new Standing(webhook.id(), false, "", 0, Optional.empty()), 6_000_000_000L);
         assertEquals(
                 "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\"," + "\"data\":{\"x\":1}}",
                 first.body());

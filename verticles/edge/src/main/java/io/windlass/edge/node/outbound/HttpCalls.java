@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class HttpCalls {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_SECONDS = 20;
-    private static final int CONNECTIONS_MAX = 128;
+    private static final int CONNECTIONS_MAX = 1_000;
     private static final int WAITING_MAX = 1_000;
     private static final int BODY_BYTES_MAX = 64 * 1024;
 
