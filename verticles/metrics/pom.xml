@@ -19,11 +19,6 @@
       <groupId>io.windlass</groupId>
       <artifactId>windlass-edge</artifactId>
     </dependency>
-    <!-- Rule files of alerts. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
     <!-- Snappy, in which Prometheus sends samples. -->
     <dependency>
       <groupId>io.airlift</groupId>

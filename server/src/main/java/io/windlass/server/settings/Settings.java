@@ -13,9 +13,16 @@ public final class Settings {
             + "|(wallet|wallet.events|friends.history|metrics.kafka).topic|log.archive.store|queue.advertised|http.url";
 
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
+    private final Map<Setting, String> places;
 
     /** These values, and the defaults of all others. */
     public Settings(Map<Setting, String> set) {
+        this(set, Map.of());
+    }
+
+    /** The same, with the file and line of some values, for errors. */
+    Settings(Map<Setting, String> set, Map<Setting, String> places) {
+        this.places = Map.copyOf(places);
         for (Setting setting : Setting.values()) {
             values.put(setting, set.getOrDefault(setting, setting.defaultValue()));
         }
@@ -91,6 +98,7 @@ public final class Settings {
     }
 
     private SettingsException wrong(Setting setting, String wanted) {
-        return new SettingsException(setting.key() + " is " + text(setting) + ", it has to be " + wanted);
+        String place = places.containsKey(setting) ? " in " + places.get(setting) : "";
+        return new SettingsException(setting.key() + place + " is " + text(setting) + ", it has to be " + wanted);
     }
 }

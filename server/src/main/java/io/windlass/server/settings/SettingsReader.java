@@ -2,7 +2,15 @@ package io.windlass.server.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.Lines;
+import io.windlass.edge.json.StrictReader;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -56,6 +64,10 @@ public final class SettingsReader {
 
     private final Map<Setting, String> values = new EnumMap<>(Setting.class);
     private final Map<Setting, Path> valueFiles = new EnumMap<>(Setting.class);
+
+    /** The file and line of each value from a file that is not the default. */
+    private final Map<Setting, String> places = new EnumMap<>(Setting.class);
+
     private final Path caller;
     private final Path home = Path.of(System.getProperty(HOME, ""));
 
@@ -156,21 +168,19 @@ public final class SettingsReader {
 
     /** Reads the values of a YAML file. */
     public SettingsReader file(Path file) {
-        try {
-            JsonNode root = new YAMLMapper().readTree(file.toFile());
-            take("", root, file);
-        } catch (IOException e) {
-            throw new SettingsException("cannot read " + file + ": " + inOneLine(e.getMessage()));
+        // This stream says in words why a file cannot be opened.
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(in.readAllBytes()))
+                    .toString();
+            take("", StrictReader.read(text), file, "");
+        } catch (CharacterCodingException e) {
+            throw new SettingsException("cannot read " + file + ": save it as UTF-8");
+        } catch (IOException | DecodeException e) {
+            throw new SettingsException("cannot read " + file + ": " + e.getMessage());
         }
         return this;
-    }
-
-    /** The parser's message without the lines that it quotes, which may hold a secret. */
-    private static String inOneLine(String message) {
-        return message.replaceAll("\n in '[^']*', (line \\d+, column \\d+):", " ($1)")
-                .replaceAll("\n .*", "")
-                .strip()
-                .replace("\n", ", ");
     }
 
     /**
@@ -220,10 +230,9 @@ public final class SettingsReader {
 
     /** Sets a value or names its file; relative paths begin at {@code base}. */
     private void set(String key, String value, Path base, String where) {
-        boolean isFile = key.endsWith(FILE_KEY);
-        String plain = isFile ? key.substring(0, key.length() - FILE_KEY.length()) : key;
-        Setting setting = Setting.ofKey(plain).orElseThrow(() -> unknown("key " + key + " in " + where));
-        if (isFile) {
+        Setting setting = setting(key, where);
+        places.remove(setting);
+        if (key.endsWith(FILE_KEY)) {
             valueFiles.put(setting, base.resolve(value));
             return;
         }
@@ -234,31 +243,52 @@ public final class SettingsReader {
     /** The settings from all sources; reads the files of values that nothing has overridden. */
     public Settings settings() {
         valueFiles.forEach((setting, file) -> values.put(setting, ValueFile.read(setting.key() + FILE_KEY, file)));
-        return new Settings(values);
+        return new Settings(values, places);
     }
 
-    private void take(String path, JsonNode node, Path file) {
-        if (node.isValueNode() && !node.isNull()) {
-            set(path, node.asText(), home, file.toString());
-        } else if (node.isArray()) {
-            set(path, list(path, node, file), home, file.toString());
+    private void take(String path, JsonNode node, Path file, String line) {
+        if (node.isArray() || (node.isValueNode() && !node.isNull())) {
+            assign(path, node, file + line);
         }
         for (Map.Entry<String, JsonNode> member : node.properties()) {
             String key = path.isEmpty() ? member.getKey() : path + "." + member.getKey();
-            take(key, member.getValue(), file);
+            take(key, member.getValue(), file, Lines.of(node, member.getKey()));
+        }
+    }
+
+    /** A file can spell a key in several ways. A later one may replace a default, as the shipped file has them all. */
+    private void assign(String key, JsonNode node, String where) {
+        if (key.isEmpty()) {
+            throw new SettingsException(where + " must have lines like key: value");
+        }
+        Setting setting = setting(key, where);
+        String value = text(setting, node, where);
+        if (places.containsKey(setting) && !value.equals(values.get(setting))) {
+            throw new SettingsException(
+                    setting.key() + " is set in " + places.get(setting) + " and in " + where + ": remove one");
+        }
+        set(key, value, home, where);
+        if (!value.equals(setting.defaultValue())) {
+            places.put(setting, where);
         }
     }
 
     /** Joins a YAML list with commas, as in an environment variable. */
-    private static String list(String path, JsonNode node, Path file) {
+    private static String text(Setting setting, JsonNode node, String where) {
         StringJoiner values = new StringJoiner(",");
-        for (JsonNode value : node) {
-            if (!value.isValueNode()) {
-                throw new SettingsException(path + " in " + file + " must be a list of plain values");
+        for (JsonNode value : node.isArray() ? node : List.of(node)) {
+            if (!value.isValueNode() || value.isNull()) {
+                throw new SettingsException(setting.key() + " in " + where + " must be a list of plain values");
             }
-            values.add(value.asText());
+            // Numbers and switches have defaults. A password such as 0123 has none, and stays as it is written.
+            values.add(setting.defaultValue().isEmpty() ? value.asText() : StrictReader.meaning(value));
         }
         return values.toString();
+    }
+
+    private static Setting setting(String key, String where) {
+        String plain = key.endsWith(FILE_KEY) ? key.substring(0, key.length() - FILE_KEY.length()) : key;
+        return Setting.ofKey(plain).orElseThrow(() -> unknown("key " + key + " in " + where));
     }
 
     private static SettingsException unknown(String what) {

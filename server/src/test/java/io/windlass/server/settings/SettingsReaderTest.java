@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsReaderTest {
     @Test
@@ -53,6 +55,43 @@ class SettingsReaderTest {
                 .getMessage();
 
         assertTrue(message.matches(".*TAB.*line 2, column 1.*") && !message.contains("hunter2"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            http: {keys: [a]};http: {port: 1} | line 2 repeats the field http
+            http: {keys: [a]};http.keys: []   | (line 2): remove one
+            s3.key.file: a;s3.key: b          | (line 2): remove one
+            http.port: 1;---;http.keys: a     | line 3 begins a second document
+            psp: sandbox;http: {keys:a}       | line 2 lacks a space
+            http:;  keys:;  -                 | (line 2) must be a list of plain values
+            http:;  prot: 1                   | (line 2)
+            http:;  port: many                | (line 2) is many
+            """)
+    void aMistakeInTheFileIsRefusedWithItsLine(String lines, String words, @TempDir Path place) throws IOException {
+        Path file = Files.writeString(place.resolve("a.yaml"), lines.replace(';', '\n'));
+
+        String message = assertThrows(
+                        SettingsException.class,
+                        () -> new SettingsReader().file(file).settings().count(Setting.HTTP_PORT))
+                .getMessage();
+
+        assertTrue(message.contains(words), message);
+    }
+
+    @Test
+    void valuesArriveAsTheyAreMeantAndMayReplaceADefault(@TempDir Path place) throws IOException {
+        Path file = Files.writeString(place.resolve("a.yaml"), """
+                http: {port: 8080}
+                smtp: {user: &user 0123, verify: No}
+                phone: {<<: {account: *user}, from: +1555}
+                http.port: 9_090
+                ---
+                """);
+
+        assertEquals(
+                "http.port=9090, smtp.user=0123, smtp.verify=false, phone.account=0123, phone.from=+1555",
+                new SettingsReader().file(file).settings().changes());
     }
 
     @Test

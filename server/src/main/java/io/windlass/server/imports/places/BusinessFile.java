@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.base.csv.CsvFile;
 import io.windlass.base.csv.CsvReader;
 import io.windlass.base.csv.Row;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.server.imports.rows.FileEncoding;
 import io.windlass.server.imports.rows.UnclearFileException;
 import java.io.BufferedReader;
@@ -141,10 +142,10 @@ final class BusinessFile {
         }
         List<Object> all = new ArrayList<>();
         try {
-            if (text.startsWith("[")) {
-                new JsonArray(text).forEach(all::add);
-            } else {
-                JsonObject one = new JsonObject(text);
+            Object whole = StrictReader.decode(text);
+            if (whole instanceof JsonArray array) {
+                array.forEach(all::add);
+            } else if (whole instanceof JsonObject one) {
                 list(one).orElse(JsonArray.of(one)).forEach(all::add);
             }
         } catch (DecodeException e) {
@@ -166,7 +167,7 @@ final class BusinessFile {
 
     private static Optional<JsonObject> object(String text) {
         try {
-            return Optional.of(new JsonObject(text));
+            return StrictReader.decode(text) instanceof JsonObject one ? Optional.of(one) : Optional.empty();
         } catch (DecodeException notJson) {
             return Optional.empty();
         }

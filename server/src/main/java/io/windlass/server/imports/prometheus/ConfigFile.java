@@ -3,7 +3,8 @@ package io.windlass.server.imports.prometheus;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.windlass.metrics.PrometheusYaml;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.StrictReader;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -38,11 +39,20 @@ record ConfigFile(Path path, ObjectNode tree) {
         if (!Files.isRegularFile(path)) {
             throw new IOException("there is no file " + path);
         }
-        if (PrometheusYaml.read(path.toString(), Files.readString(path)) instanceof ObjectNode tree
+        if (parse(path.toString(), Files.readString(path)) instanceof ObjectNode tree
                 && SECTIONS.stream().anyMatch(tree::has)) {
             return new ConfigFile(path, tree);
         }
         throw new IOException(path + " is no configuration of Prometheus or Alertmanager");
+    }
+
+    /** Parses a text; {@code name} stands in front of an error. */
+    static JsonNode parse(String name, String text) throws IOException {
+        try {
+            return StrictReader.read(text);
+        } catch (DecodeException malformed) {
+            throw new IOException(name + ": " + malformed.getMessage(), malformed);
+        }
     }
 
     boolean isOfAlertmanager() {

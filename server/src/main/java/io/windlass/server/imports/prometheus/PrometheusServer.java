@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.windlass.metrics.PrometheusYaml;
 import io.windlass.metrics.RemoteRead;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +32,7 @@ final class PrometheusServer {
     Map<String, String> externalLabels() throws IOException {
         String text = data("status/config").path("yaml").asText();
         Map<String, String> labels = new TreeMap<>();
-        PrometheusYaml.read("the configuration of Prometheus", text)
+        ConfigFile.parse("the configuration of Prometheus", text)
                 .at("/global/external_labels")
                 .properties()
                 .forEach(one -> labels.put(one.getKey(), one.getValue().asText()));

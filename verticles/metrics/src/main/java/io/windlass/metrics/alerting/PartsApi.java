@@ -35,12 +35,12 @@ public final class PartsApi {
     }
 
     public AlertResponse putInhibition(AlertRequest query) {
-        return put(query, Kind.INHIBITION, Inhibition::parse);
+        return put(query, Kind.INHIBITION, Inhibition.class, Inhibition::parse);
     }
 
     /** Puts a route; its receiver has to be there, or its alerts would go nowhere. */
     public AlertResponse putRoute(AlertRequest query) {
-        return put(query, Kind.ROUTE, text -> {
+        return put(query, Kind.ROUTE, AlertRoute.class, text -> {
             AlertRoute route = AlertRoute.parse(text);
             if (!of(query, Kind.RECEIVER).containsKey(route.receiver())) {
                 throw AlertingException.invalid("there is no receiver " + route.receiver());
@@ -60,11 +60,10 @@ public final class PartsApi {
         return body;
     }
 
-    private AlertResponse put(AlertRequest query, Kind kind, Function<String, Object> parser) {
+    private AlertResponse put(AlertRequest query, Kind kind, Class<?> type, Function<String, Object> parser) {
         ObjectNode body = body(query);
-        Object part = parser.apply(Json.write(body));
-        Json.checkMembers(body, part.getClass());
-        String text = Json.write(part);
+        Json.checkMembers(body, type);
+        String text = Json.write(parser.apply(Json.write(body)));
         checkSize(text);
         Change change = new Change(kind, query.name(), text);
         entries.edit(query.tenant(), query.version(), List.of(change));

@@ -1,10 +1,11 @@
 package io.windlass.metrics.alerting;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.Alert.State;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,9 @@ final class PostedAlerts {
      * @throws AlertingException if it is no list, or too long
      */
     static JsonNode list(String body) {
-        try {
-            JsonNode sent = Json.MAPPER.readTree(body);
-            if (sent != null && sent.isArray() && sent.size() <= AlertState.ALERTS_MAX) {
-                return sent;
-            }
-        } catch (JsonProcessingException malformed) {
-            throw AlertingException.invalid("the body is not JSON");
+        JsonNode sent = Json.sent(body);
+        if (sent.isArray() && sent.size() <= AlertState.ALERTS_MAX) {
+            return sent;
         }
         throw AlertingException.invalid("the body must be a list of at most " + AlertState.ALERTS_MAX + " alerts");
     }
@@ -42,7 +39,7 @@ final class PostedAlerts {
         for (int i = 0; i < list.size(); i++) {
             try {
                 note(board, memory, alert(list.get(i), now, board.resolveMillis()), now);
-            } catch (AlertingException invalid) {
+            } catch (AlertingException | QueryException invalid) {
                 refusals.add("alert " + i + ": " + invalid.getMessage());
             }
         }
@@ -82,6 +79,7 @@ final class PostedAlerts {
     }
 
     private static Alert alert(JsonNode one, long now, long resolveMillis) {
+        Section.of(one).checkLabels();
         Map<String, String> labels = new TreeMap<>(Json.texts(one.path("labels")));
         labels.values().removeIf(String::isEmpty);
         if (labels.isEmpty() || labels.containsKey("")) {

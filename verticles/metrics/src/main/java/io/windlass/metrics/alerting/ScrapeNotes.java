@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.alerting.Entries.Snapshot;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry;
@@ -8,7 +9,6 @@ import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +113,8 @@ public final class ScrapeNotes {
             try {
                 String file = all(tenant).getOrDefault(FILE, "{}");
                 known = new KnownOptions(
-                        OtlpOptions.read(Section.of(Yaml.read(file)).section("otlp")), System.nanoTime() + FRESH_NANOS);
+                        OtlpOptions.read(Section.of(StrictReader.read(file)).section("otlp")),
+                        System.nanoTime() + FRESH_NANOS);
             } catch (AlertingException unavailable) {
                 if (known == null) {
                     throw unavailable;

@@ -50,7 +50,7 @@ record Silence(
      * @param newId for one that has none yet
      */
     static Silence parse(String text, String newId, long now) {
-        Silence wish = Json.read(text, Silence.class);
+        Silence wish = Json.read(Json.sent(text).toString(), Silence.class);
         boolean has = wish.matchers != null && !wish.matchers.isEmpty() && wish.matchers.size() <= 100;
         if (!has || wish.matchers.stream().anyMatch(m -> m == null || m.name == null || m.value == null)) {
             throw AlertingException.invalid("a silence needs 1 to 100 matchers with name and value");

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
@@ -15,7 +16,6 @@ import io.windlass.metrics.alerting.ScrapeNotes;
 import io.windlass.metrics.config.NamedPage;
 import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matchers;
 import io.windlass.metrics.scrape.Scrapes;
@@ -58,7 +58,7 @@ public final class ScrapeApi {
         if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
             throw QueryException.badData("the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
         }
-        ScrapeJob job = ScrapeJob.read(name, ScrapeJob.sent(asked.body()), Matchers.limit());
+        ScrapeJob job = ScrapeJob.read(name, ScrapeJob.tree(asked.body()), Matchers.limit());
         job.config().refuseUnsupported();
         Optional<String> refusal = scrapes.fileRefusal(asked.tenant(), job);
         if (refusal.isPresent()) {
@@ -115,7 +115,7 @@ public final class ScrapeApi {
     }
 
     ApiAnswer putFile(ApiRequest asked) throws IOException {
-        PrometheusConfig config = PrometheusConfig.read(ScrapeJob.sent(asked.body()), Matchers.limit());
+        PrometheusConfig config = PrometheusConfig.read(ScrapeJob.tree(asked.body()), Matchers.limit());
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
@@ -178,7 +178,7 @@ public final class ScrapeApi {
     /** The stored file, without the members that were left out: nobody knows their secrets. */
     private static Optional<PrometheusConfig> file(Map<String, String> texts) {
         Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
-                .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
+                .map(text -> PrometheusConfig.read(StrictReader.read(text), Matchers.limit()));
         config.ifPresent(read -> {
             read.file().hideIgnored();
             for (JsonNode headers : read.file().node().path("remote_write").findValues("headers")) {
@@ -191,7 +191,7 @@ public final class ScrapeApi {
     private static List<String> namesInFile(Map<String, String> texts) {
         List<String> names = new ArrayList<>();
         for (JsonNode job :
-                Yaml.read(texts.getOrDefault(ScrapeNotes.FILE, "{}")).path("scrape_configs")) {
+                StrictReader.read(texts.getOrDefault(ScrapeNotes.FILE, "{}")).path("scrape_configs")) {
             names.add(job.path("job_name").asText());
         }
         return names;
@@ -206,7 +206,7 @@ public final class ScrapeApi {
     }
 
     private static ObjectNode single(String name, String text) {
-        return single(ScrapeJob.read(name, Yaml.read(text), Matchers.limit()));
+        return single(ScrapeJob.read(name, StrictReader.read(text), Matchers.limit()));
     }
 
     private static ObjectNode single(ScrapeJob job) {

@@ -3,6 +3,8 @@ package io.windlass.metrics.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Matcher;
@@ -12,6 +14,7 @@ import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.Tombstone;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -82,12 +85,12 @@ public final class StoreApi {
 
     private static JsonNode body(ApiRequest asked) {
         try {
-            JsonNode body = JSON.readTree(asked.body());
+            JsonNode body = StrictReader.json(new String(asked.body(), StandardCharsets.UTF_8));
             if (body.isObject()) {
                 return body;
             }
-        } catch (IOException malformed) {
-            // The answer is the same as for other JSON than an object.
+        } catch (DecodeException malformed) {
+            throw QueryException.badData(malformed.getMessage());
         }
         throw QueryException.badData("the body has to be an object, as {\"raw_days\":7}");
     }

@@ -1,5 +1,6 @@
 package io.windlass.metrics.config;
 
+import io.windlass.edge.json.StrictReader;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -25,6 +26,6 @@ public record Globals(
 
     /** Reads them from a whole file that has been accepted. */
     public static Globals ofFile(String text) {
-        return read(Section.of(Yaml.read(text)).section("global"));
+        return read(Section.of(StrictReader.read(text)).section("global"));
     }
 }

@@ -3,17 +3,22 @@ package io.windlass.metrics.config;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.Lines;
+import io.windlass.edge.json.StrictReader;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Records and trees as JSON and YAML. */
 public final class Json {
@@ -62,10 +67,14 @@ public final class Json {
                     .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .readValue(object);
         } catch (UnrecognizedPropertyException unknown) {
-            throw unknown(unknown.getPropertyName(), unknown.getKnownPropertyIds());
+            throw unknown(object, unknown.getPropertyName(), unknown.getKnownPropertyIds());
         } catch (IOException malformed) {
+            String line = malformed instanceof JsonMappingException wrong
+                            && !wrong.getPath().isEmpty()
+                    ? Lines.of(object, wrong.getPath().get(0).getFieldName())
+                    : "";
             throw AlertingException.invalid("the body cannot be read: "
-                    + malformed.getMessage().lines().findFirst().orElse(""));
+                    + malformed.getMessage().lines().findFirst().orElse("") + line);
         }
     }
 
@@ -73,22 +82,35 @@ public final class Json {
     public static void checkMembers(JsonNode object, List<String> known) {
         object.fieldNames().forEachRemaining(name -> {
             if (!known.contains(name)) {
-                throw unknown(name, known);
+                throw unknown(object, name, known);
             }
         });
     }
 
-    private static AlertingException unknown(String name, Collection<?> known) {
-        return AlertingException.invalid("there is no field " + name + " here, only " + known);
+    private static AlertingException unknown(JsonNode object, String name, Collection<?> known) {
+        return AlertingException.invalid("there is no field " + name + " here, only " + known + Lines.of(object, name));
     }
 
     /** A tree from JSON or YAML, of which JSON is a part. */
     public static JsonNode tree(String text) {
-        JsonNode tree = Yaml.read(text);
+        JsonNode tree = parsed(text, StrictReader::read);
         if (tree.isObject()) {
             return tree;
         }
         throw AlertingException.invalid("the body has to be an object");
+    }
+
+    /** A tree from the body of a request that has to be JSON. */
+    public static JsonNode sent(String text) {
+        return parsed(text, StrictReader::json);
+    }
+
+    private static JsonNode parsed(String text, Function<String, JsonNode> reader) {
+        try {
+            return reader.apply(text);
+        } catch (DecodeException malformed) {
+            throw AlertingException.invalid(malformed.getMessage());
+        }
     }
 
     private static String words(JsonProcessingException malformed) {
@@ -96,7 +118,7 @@ public final class Json {
         return message.lines().findFirst().orElse("");
     }
 
-    /** The members of an object as texts. */
+    /** The members of an object as texts, without a check of their types. */
     public static Map<String, String> texts(JsonNode object) {
         Map<String, String> texts = new LinkedHashMap<>();
         object.properties()

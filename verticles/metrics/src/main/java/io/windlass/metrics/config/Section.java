@@ -3,6 +3,7 @@ package io.windlass.metrics.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.json.Lines;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.util.ArrayList;
@@ -14,11 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * An object of a configuration file that knows its path and the members that were read. A member
  * that is {@code null} counts as missing. A wrong value throws a {@link QueryException} with its
- * path; warnings and unsupported members are collected for the whole file.
+ * path and line; warnings and unsupported members are collected for the whole file.
  */
 public final class Section {
     private static final int NOTES_MAX = 200;
@@ -32,13 +34,14 @@ public final class Section {
     private static final class Notes {
         private final List<String> warnings = new ArrayList<>();
         private final List<String> unsupported = new ArrayList<>();
+        private final List<String> refusals = new ArrayList<>();
         private final Map<String, String> files = new LinkedHashMap<>();
         private final List<Map.Entry<ObjectNode, String>> ignored = new ArrayList<>();
     }
 
-    private Section(JsonNode node, String path, Notes notes) {
+    private Section(JsonNode node, String path, String line, Notes notes) {
         if (!node.isObject() && isGiven(node)) {
-            throw QueryException.badData((path.isEmpty() ? "the body" : path) + " has to be an object");
+            throw QueryException.badData((path.isEmpty() ? "the body" : path) + " has to be an object" + line);
         }
         this.node = node;
         this.path = path;
@@ -57,7 +60,7 @@ public final class Section {
 
     /** A part of a file whose other parts are read in another way. */
     public static Section of(JsonNode part, String path) {
-        return new Section(part, path, new Notes());
+        return new Section(part, path, "", new Notes());
     }
 
     private static boolean isGiven(JsonNode value) {
@@ -92,7 +95,13 @@ public final class Section {
 
     /** The exception for a wrong member. */
     public QueryException invalid(String name, String why) {
-        return QueryException.badData(path(name) + ": " + why);
+        return QueryException.badData(path(name) + ": " + why + line(name));
+    }
+
+    /** An item such as {@code targets[2]} has the line of its list. */
+    private String line(String name) {
+        int index = name.indexOf('[');
+        return Lines.of(node, index < 0 ? name : name.substring(0, index));
     }
 
     public Optional<String> text(String name) {
@@ -152,12 +161,12 @@ public final class Section {
 
     /** An object; an empty one if the member is missing. */
     public Section section(String name) {
-        return new Section(value(name), path(name), notes);
+        return new Section(value(name), path(name), line(name), notes);
     }
 
     /** A list of objects. */
     public List<Section> sections(String name) {
-        return list(name, (place, item) -> new Section(item, path(place), notes));
+        return list(name, (place, item) -> new Section(item, path(place), line(name), notes));
     }
 
     /** A list of texts. */
@@ -183,6 +192,11 @@ public final class Section {
         return texts;
     }
 
+    /** Refuses labels and annotations that are neither empty nor objects of texts. */
+    public void checkLabels() {
+        Stream.of("labels", "annotations").filter(this::has).forEach(this::textsByName);
+    }
+
     /** Notes that a member names a file of the node, and checks that its path is absolute. */
     public String file(String name, String file) {
         if (!file.startsWith("/") || file.indexOf('\0') >= 0) {
@@ -202,6 +216,7 @@ public final class Section {
     public void unsupported(String name, String instead) {
         read.add(name);
         note(notes.unsupported, path(name) + ": " + instead);
+        note(notes.refusals, invalid(name, instead).getMessage());
         hide(name);
     }
 
@@ -248,7 +263,7 @@ public final class Section {
     /** Throws if the file has unsupported members, and names them all. */
     public void refuseUnsupported() {
         if (!notes.unsupported.isEmpty()) {
-            throw QueryException.badData(String.join("; ", notes.unsupported));
+            throw QueryException.badData(String.join("; ", notes.refusals));
         }
     }
 

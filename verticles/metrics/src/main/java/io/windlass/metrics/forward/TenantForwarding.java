@@ -1,9 +1,9 @@
 package io.windlass.metrics.forward;
 
+import io.windlass.edge.json.StrictReader;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.scrape.job.RemoteWriteTarget;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
@@ -82,7 +82,7 @@ final class TenantForwarding {
     private List<String> open(String file) throws IOException {
         memory.close();
         memory = node.room.arrival(tenant);
-        List<RemoteWriteTarget> all = RemoteWriteTarget.all(Section.of(Yaml.read(file)), memory::take);
+        List<RemoteWriteTarget> all = RemoteWriteTarget.all(Section.of(StrictReader.read(file)), memory::take);
         for (RemoteWriteTarget to : all) {
             open(to, tenant, node.memoryOfFiles.ofTenant(tenant));
         }

@@ -111,7 +111,7 @@ final class Discovery {
                 error = file + " is not a readable file of at most 32 MiB";
             } catch (QueryException malformed) {
                 parts.put(file.toString(), old);
-                error = file + ": " + withoutQuotation(malformed.getMessage());
+                error = file + ": " + malformed.getMessage();
             }
         }
         return new Found(parts, error);
@@ -121,11 +121,6 @@ final class Discovery {
         client.files.refusal(tenant, file).ifPresent(why -> {
             throw QueryException.badData(why);
         });
-    }
-
-    /** The YAML parser quotes the text, which a client may not read. */
-    private static String withoutQuotation(String message) {
-        return message.replaceFirst("(?s)(, line \\d+, column \\d+).*", "$1");
     }
 
     private static List<Path> matching(TargetSource.LocalFiles source) throws IOException {

@@ -15,7 +15,6 @@ import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.config.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -266,7 +265,7 @@ class AlertingTest {
 
     @Test
     void anErrorOfSyntaxNamesItsPlaceAndQuotesNoSecret() {
-        String message = assertThrows(AlertingException.class, () -> Yaml.read("a: 1\npassword: \"sesame\n"))
+        String message = assertThrows(AlertingException.class, () -> Json.tree("a: 1\npassword: \"sesame\n"))
                 .getMessage();
 
         assertTrue(message.contains("line 2, column 11") && !message.contains("sesame"), message);

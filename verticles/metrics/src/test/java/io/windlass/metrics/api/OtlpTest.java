@@ -16,9 +16,9 @@ import io.opentelemetry.sdk.metrics.View;
 import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import io.opentelemetry.sdk.resources.Resource;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.config.OtlpOptions;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.StoredValues;
@@ -331,7 +331,7 @@ class OtlpTest {
                 "UnderscoreEscapingWithoutSuffixes",
                 "NoUTF8EscapingWithSuffixes",
                 "NoTranslation")) {
-            options = OtlpOptions.read(Section.of(Yaml.read("translation_strategy: " + strategy)));
+            options = OtlpOptions.read(Section.of(StrictReader.read("translation_strategy: " + strategy)));
             export("{'name':'a.b','unit':'s','gauge':{'dataPoints':[{@,'asInt':1}]}}");
         }
 

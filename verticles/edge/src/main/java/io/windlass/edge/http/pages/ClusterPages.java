@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
@@ -52,7 +53,7 @@ final class ClusterPages {
 
     private static Future<Answer> split(ClusterRoutes cluster, Buffer body, boolean isDryRun) {
         try {
-            if (body.toJsonValue() instanceof JsonObject json
+            if (StrictReader.decode(body.toString()) instanceof JsonObject json
                     && json.getValue(GROUP) instanceof String group
                     && json.getValue(COUNT) instanceof Integer count
                     && json.getMap().getOrDefault(DRY_RUN, false) instanceof Boolean isDryInBody

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.alerting.template.TemplateLibrary.Fields;
-import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,10 +80,10 @@ final class WebhookPayload {
     /** A list or an object, unless aliases have multiplied it. */
     private static Optional<JsonNode> yaml(String text) {
         try {
-            return Optional.of(Yaml.read("---\n" + text))
+            return Optional.of(StrictReader.read("---\n" + text))
                     .filter(tree -> tree.isContainerNode() && tree.toString().length() <= 8 * text.length())
                     .map(tree -> mapped(tree, same -> same, WebhookPayload::json));
-        } catch (AlertingException plain) {
+        } catch (DecodeException plain) {
             return Optional.empty();
         }
     }

@@ -1,11 +1,13 @@
 package io.windlass.metrics.alerting.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.edge.json.Lines;
 import io.windlass.metrics.alerting.template.Template;
 import io.windlass.metrics.alerting.template.TemplateException;
 import io.windlass.metrics.alerting.template.TemplateScope;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.series.Labels;
@@ -31,10 +33,10 @@ public final class RuleFile {
     private static final int WARNINGS_MAX = 100;
 
     private final String file;
-    private final boolean checksTemplates;
+    private final boolean isUpload;
 
-    private RuleFile(String file, boolean checksTemplates) {
-        this.checksTemplates = checksTemplates;
+    private RuleFile(String file, boolean isUpload) {
+        this.isUpload = isUpload;
         this.file = file;
     }
 
@@ -87,7 +89,7 @@ public final class RuleFile {
 
     private static List<JsonNode> items(JsonNode node, String member) {
         if (node.hasNonNull(member) && !node.get(member).isArray()) {
-            throw AlertingException.invalid(member + " must be a list");
+            throw AlertingException.invalid(member + " must be a list" + Lines.of(node, member));
         }
         List<JsonNode> items = new ArrayList<>();
         node.path(member).forEach(items::add);
@@ -102,8 +104,11 @@ public final class RuleFile {
     private RuleGroup group(JsonNode node) {
         String name = node.path("name").asText(file);
         String place = "group \"" + name + "\"";
+        if (isUpload) {
+            checkTypes(place, node);
+        }
         if (!node.has("rules")) {
-            throw AlertingException.invalid(place + " has no rules");
+            throw AlertingException.invalid(place + " has no rules" + Lines.of(node, "name"));
         }
         try {
             return group(name, place, node);
@@ -115,17 +120,17 @@ public final class RuleFile {
     private RuleGroup group(String name, String place, JsonNode node) {
         List<Rule> read = new ArrayList<>();
         for (JsonNode rule : items(node, "rules")) {
-            read.add(rule(place + ", rule " + (read.size() + 1), rule, checksTemplates));
+            read.add(rule(place + ", rule " + (read.size() + 1), rule, isUpload));
         }
         Map<String, String> labels = Json.texts(node.path("labels"));
-        if (checksTemplates) {
+        if (isUpload) {
             labels.values().forEach(Template::check);
         }
         return new RuleGroup(
                 file,
                 name,
-                duration(node, "interval"),
-                node.hasNonNull("query_offset") ? duration(node, "query_offset") : -1,
+                duration(place, node, "interval"),
+                node.hasNonNull("query_offset") ? duration(place, node, "query_offset") : -1,
                 node.path("limit").asInt(0),
                 labels,
                 numbered(read));
@@ -152,39 +157,44 @@ public final class RuleFile {
         return rule(place, node, true);
     }
 
-    private static Rule rule(String place, JsonNode node, boolean checksTemplates) {
+    private static Rule rule(String place, JsonNode node, boolean isUpload) {
+        if (isUpload) {
+            checkTypes(place, node);
+        }
         String alert = node.path("alert").asText("");
         String recorded = node.path("record").asText("");
         String expression = node.path("expr").asText("");
         node.fieldNames().forEachRemaining(member -> {
             if (!RULE_MEMBERS.contains(member)) {
-                throw refused(place, "field " + member + " not found in a rule");
+                throw refused(place, "field " + member + " not found in a rule" + Lines.of(node, member));
             }
         });
         if (alert.isEmpty() == recorded.isEmpty()) {
-            throw refused(place, "one of 'record' or 'alert' must be set");
+            throw refused(place, "one of 'record' or 'alert' must be set" + Lines.of(node, "alert"));
         }
         if (expression.isEmpty()) {
-            throw refused(place, "field 'expr' must be set in rule");
+            throw refused(place, "field 'expr' must be set in rule" + Lines.of(node, "expr"));
         }
         try {
             Engine.check(expression);
-            long hold = duration(node, "for");
-            long keep = duration(node, "keep_firing_for");
+            long hold = duration(place, node, "for");
+            long keep = duration(place, node, "keep_firing_for");
             Map<String, String> annotations = Json.texts(node.path("annotations"));
             if (alert.isEmpty() && (hold > 0 || keep > 0 || !annotations.isEmpty())) {
-                throw refused(place, "'for', 'keep_firing_for' and annotations need an alert rule");
+                throw refused(
+                        place,
+                        "'for', 'keep_firing_for' and annotations need an alert rule" + Lines.of(node, "record"));
             }
             Map<String, String> labels = Json.texts(node.path("labels"));
-            if (checksTemplates && !alert.isEmpty()) {
+            if (isUpload && !alert.isEmpty()) {
                 labels.values().forEach(Template::check);
                 annotations.values().forEach(Template::check);
             }
             return new Rule(alert, recorded, expression, hold, keep, labels, annotations, 0);
         } catch (QueryException malformed) {
-            throw refused(place, "could not parse expression: " + malformed.getMessage());
+            throw refused(place, "could not parse expression: " + malformed.getMessage() + Lines.of(node, "expr"));
         } catch (TemplateException malformed) {
-            throw refused(place, malformed.getMessage());
+            throw refused(place, malformed.getMessage() + Lines.of(node, "alert"));
         }
     }
 
@@ -192,7 +202,25 @@ public final class RuleFile {
         return AlertingException.invalid(place + ": " + why);
     }
 
-    private static long duration(JsonNode node, String member) {
-        return node.hasNonNull(member) ? Durations.millis(node.get(member).asText()) : 0;
+    /** Checks an uploaded group or rule. Releases have stored some with wrong types, which must go on running. */
+    private static void checkTypes(String place, JsonNode node) {
+        try {
+            Section section = Section.of(node.isObject() ? node : Json.MAPPER.missingNode());
+            section.checkLabels();
+            List.of("name", "alert", "record", "expr").forEach(section::text);
+            if (!section.text("limit").orElse("0").matches("[-+]?\\d+(\\.0)?")) {
+                throw section.invalid("limit", "it has to be a whole number");
+            }
+        } catch (QueryException wrong) {
+            throw refused(place, wrong.getMessage());
+        }
+    }
+
+    private static long duration(String place, JsonNode node, String member) {
+        try {
+            return node.hasNonNull(member) ? Durations.millis(node.get(member).asText()) : 0;
+        } catch (QueryException malformed) {
+            throw refused(place, malformed.getMessage() + Lines.of(node, member));
+        }
     }
 }

@@ -1,10 +1,10 @@
 package io.windlass.metrics.scrape.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.windlass.metrics.config.AlertingException;
+import io.vertx.core.json.DecodeException;
+import io.windlass.edge.json.StrictReader;
 import io.windlass.metrics.config.Secrets;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.config.Yaml;
 import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.syntax.Durations;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -28,18 +27,9 @@ public record ScrapeJob(
 
     /** Parses YAML or JSON. */
     public static JsonNode tree(byte[] bytes) {
-        return parse(bytes, Yaml::read);
-    }
-
-    /** Parses what a client has sent; a member that comes twice is refused. */
-    public static JsonNode sent(byte[] bytes) {
-        return parse(bytes, Yaml::readStrictly);
-    }
-
-    private static JsonNode parse(byte[] bytes, Function<String, JsonNode> parser) {
         try {
-            return parser.apply(new String(bytes, StandardCharsets.UTF_8));
-        } catch (AlertingException malformed) {
+            return StrictReader.read(new String(bytes, StandardCharsets.UTF_8));
+        } catch (DecodeException malformed) {
             throw QueryException.badData(malformed.getMessage());
         }
     }

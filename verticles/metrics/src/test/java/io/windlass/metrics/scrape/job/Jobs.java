@@ -10,7 +10,7 @@ public final class Jobs {
 
     public static ScrapeJob job(String yaml) {
         byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
-        ScrapeJob job = ScrapeJob.read("shop", ScrapeJob.sent(bytes), Matchers.limit());
+        ScrapeJob job = ScrapeJob.read("shop", ScrapeJob.tree(bytes), Matchers.limit());
         job.config().refuseUnsupported();
         ScrapeJob.checkTargets(List.of(job));
         return job;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PrometheusConfigTest {
     private static PrometheusConfig read(String yaml) {
-        return PrometheusConfig.read(ScrapeJob.sent(yaml.getBytes(StandardCharsets.UTF_8)), Matchers.limit());
+        return PrometheusConfig.read(ScrapeJob.tree(yaml.getBytes(StandardCharsets.UTF_8)), Matchers.limit());
     }
 
     private static List<String> paths(List<String> notes) {

@@ -1,0 +1,104 @@
+package io.windlass.metrics.alerting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.windlass.metrics.alerting.rules.RuleFile;
+import io.windlass.metrics.alerting.rules.RuleGroup;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
+import io.windlass.metrics.config.Section;
+import io.windlass.metrics.promql.limits.QueryException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In the tables, a semicolon stands for a line break. */
+class StrictUploadsTest {
+    private static final String RULE = "rules:;- alert: A;  expr: up;";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            '  alert: B'                            | line 4 repeats the field alert
+            'rules: []'                             | line 4 repeats the field rules
+            '---;rules: []'                         | line 5 begins a second document
+            '  labels:;    severity:page'           | labels has to be an object (line 4)
+            '  labels: {severity:page}'             | line 4 lacks a space
+            '  labels:;    team: [a, b]'            | labels.team: it has to be a text (line 5)
+            '  labels: {team: !secret }'            | line 4 has a tag
+            '  labels: {team: *secret }'            | undefined alias, from line 4
+            '  labels: {team: B\uFFFDro}'           | line 4 has a broken character
+            '  labels: {team: a\1b}'                | line 4 has a control character
+            '  annotations:;    text: {{ $value }}' | line 5 has a name that is no text
+            '  <<: base'                            | line 4 merges something other
+            '  <<: {for: 1m};  <<: {for: 2m}'       | line 5 repeats the field for
+            '  for: soon'                           | (line 4)
+            '  fro: 1m'                             | not found in a rule (line 4)
+            ' for: 1m'                              | to line 4
+            'limit: many'                           | whole number (line 4)
+            'name: [a]'                             | a text (line 4)
+            """)
+    void aMistakeBelowARuleIsRefusedWithItsLine(String more, String words) {
+        assertRefused(() -> parse(RULE + more), words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"groups": [],;\t"groups": []}    | line 2 repeats the field groups
+            {"groups": []};{"groups": []}     | line 2
+            {;\t"groups": [];};rest           | line 4
+            {;\t"groups": 1;}                 | must be a list (line 2)
+            """)
+    void jsonIsAsStrictAsYaml(String text, String words) {
+        assertRefused(() -> parse(text), words);
+    }
+
+    @Test
+    void mergesAndEmptyDocumentsLoseNothing() {
+        String text = "---;" + RULE + "  labels:;    a: 1.10;    <<: [{a: x, b: no}, {b: y}];    <<: {c: 010};---;";
+
+        assertEquals(
+                Map.of("a", "1.10", "b", "no", "c", "010"),
+                parse(text).rules().get(0).labels());
+    }
+
+    @Test
+    void aGroupThatAReleaseHasStoredWithWrongTypesStillLoads() {
+        String text = """
+                {"limit":"many","rules":[{"alert":"A","expr":"up","labels":"a:b","annotations":{"c:d":null,"e":{}}}]}
+                """;
+
+        assertEquals(
+                Map.of("c:d", "", "e", ""),
+                RuleFile.stored("f", text).rules().get(0).annotations());
+        assertRefused(() -> parse(text), "limit");
+    }
+
+    @Test
+    void silencesAndPostedAlertsAreReadStrictlyToo() {
+        assertRefused(() -> Silence.parse("{\"matchers\":[],\n\"matchers\":[]}", "id", 0), "line 2 repeats");
+        assertRefused(() -> PostedAlerts.list("[]\n[]"), "line 2");
+    }
+
+    @Test
+    void anUnknownMemberIsRefusedWithItsLine() {
+        Section route = Section.of(Json.tree("route:\n  group_wiat: 1m")).section("route");
+        route.end();
+
+        assertEquals(
+                "route.group_wiat: there is no such field (line 2)",
+                assertThrows(QueryException.class, route::refuseUnsupported).getMessage());
+    }
+
+    private static RuleGroup parse(String text) {
+        return RuleFile.parse("f", text.replace(';', '\n')).get(0);
+    }
+
+    private static void assertRefused(Executable reading, String words) {
+        String message = assertThrows(AlertingException.class, reading).getMessage();
+        assertTrue(message.contains(words) && !message.contains("secret"), message);
+    }
+}
