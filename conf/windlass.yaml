@@ -241,6 +241,7 @@ s3:
   endpoint: ""       # like https://s3.example.org; empty: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, or Amazon
   region: ""         # empty: AWS_REGION, AWS_DEFAULT_REGION, or us-east-1
   addressing: auto   # path or host: where a URL has the bucket. auto: path if there is an endpoint
+  credentials: key   # key: the key below. sdk: the sources of the AWS SDK, with profiles and roles
   key: ""            # the access key id; empty: AWS_ACCESS_KEY_ID, with its secret and token
   secret: ""         # the secret access key
   token: ""          # the session token of temporary credentials

@@ -69,19 +69,31 @@ public final class StorePlaces implements ObjectStores {
     }
 
     /** A key, its secret and its token come from one source: the settings, else the environment. */
-    static S3Settings s3(Settings settings, Map<String, String> variables) {
+    private static List<String> login(Settings settings, Map<String, String> variables) {
         List<String> login = Stream.of(Setting.S3_KEY, Setting.S3_SECRET, Setting.S3_TOKEN)
                 .map(settings::text)
                 .toList();
-        if (login.stream().allMatch(String::isEmpty)) {
+        boolean isUnset = login.stream().allMatch(String::isEmpty);
+        if (settings.matching(Setting.S3_CREDENTIALS, "key|sdk", "key or sdk").equals("sdk")) {
+            if (!isUnset) {
+                throw new SettingsException("s3.credentials is sdk: remove s3.key, s3.secret and s3.token");
+            }
+            return login;
+        }
+        if (isUnset) {
             login = Stream.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")
                     .map(name -> variables.getOrDefault(name, ""))
                     .toList();
         }
         if (login.get(0).isBlank() || login.get(1).isBlank()) {
-            throw new SettingsException(
-                    "an object store needs s3.key and s3.secret, or" + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+            throw new SettingsException("an object store needs s3.key and s3.secret, or AWS_ACCESS_KEY_ID and"
+                    + " AWS_SECRET_ACCESS_KEY, or s3.credentials=sdk for a role");
         }
+        return login;
+    }
+
+    static S3Settings s3(Settings settings, Map<String, String> variables) {
+        List<String> login = login(settings, variables);
         Optional<URI> endpoint = first(
                         settings.text(Setting.S3_ENDPOINT), variables, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
                 .map(StorePlaces::endpoint);

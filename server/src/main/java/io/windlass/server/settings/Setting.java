@@ -134,6 +134,7 @@ public enum Setting {
     S3_ENDPOINT(""),
     S3_REGION(""),
     S3_ADDRESSING("auto"),
+    S3_CREDENTIALS("key"),
     S3_KEY("", Kind.SECRET),
     S3_SECRET("", Kind.SECRET),
     S3_TOKEN("", Kind.SECRET),

@@ -7,7 +7,9 @@ import java.net.URI;
 import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -38,7 +40,7 @@ final class S3Clients {
         ProfileFile noProfile = ProfileFile.aggregator().build();
         S3ClientBuilder builder = S3Client.builder()
                 .region(Region.of(settings.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(login(settings)))
+                .credentialsProvider(credentials(settings))
                 // The mode "auto" of an environment variable would ask the metadata
                 // service.
                 .defaultsMode(DefaultsMode.STANDARD)
@@ -52,6 +54,12 @@ final class S3Clients {
                 .overrideConfiguration(all -> all.defaultProfileFile(noProfile).apiCallAttemptTimeout(ATTEMPT));
         settings.endpoint().ifPresent(builder::endpointOverride);
         return builder.build();
+    }
+
+    private static AwsCredentialsProvider credentials(S3Settings settings) {
+        return settings.key().isEmpty()
+                ? DefaultCredentialsProvider.builder().build()
+                : StaticCredentialsProvider.create(login(settings));
     }
 
     private static AwsCredentials login(S3Settings settings) {

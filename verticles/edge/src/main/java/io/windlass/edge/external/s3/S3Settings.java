@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param endpoint its address; empty for that of Amazon in {@code region}
  * @param isPathStyle whether the bucket stands in the path, and not in the host name
+ * @param key the access key id; with the empty text, the library searches its usual sources
  * @param token the session token of temporary credentials, or the empty text
  * @param egress the proxy and the authorities of servers
  */

@@ -108,7 +108,7 @@ public final class S3Store implements ObjectStore {
         return switch (code) {
             case "NoSuchBucket" -> " (create the bucket)";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "AccessDenied", "ExpiredToken" ->
-                " (check s3.key, s3.secret and their rights)";
+                " (check s3.key, s3.secret and their rights, or those of the role)";
             case "PermanentRedirect", "AuthorizationHeaderMalformed" -> " (check s3.region)";
             case "RequestTimeTooSkewed" -> " (check the clock of this machine)";
             default -> "";
