@@ -4,6 +4,8 @@
 #   rule_files: [alerts.yaml]
 #   scrape_configs:
 #     - job_name: windlass
+#       scheme: https                            # these two lines for nodes with TLS,
+#       tls_config: {ca_file: authority.crt}     # as after windlass cluster init
 #       static_configs:
 #         - targets: ["ledger-1:8080", "ledger-2:8080", "ledger-3:8080"]
 #

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +41,22 @@ public final class ClusterVerbs extends Subcommand {
         private List<String> hosts = new ArrayList<>();
     }
 
+    static final class ExpiryOptions {
+        @Option(
+                names = "--hours",
+                paramLabel = "N",
+                defaultValue = "24",
+                description = "the time for which join takes a token; 24 by default")
+        private int hours;
+
+        Instant end() throws VerbFailure {
+            if (hours < 1) {
+                throw usage("--hours is at least 1");
+            }
+            return Instant.now().plus(Duration.ofHours(hours));
+        }
+    }
+
     static final class MoveOptions {
         @Option(names = "--dry-run", description = "only show what would change")
         private boolean isDryRun;
@@ -62,15 +80,17 @@ public final class ClusterVerbs extends Subcommand {
             @Parameters(arity = "3..*", paramLabel = "[NAME=]HOST[:PORT]", description = "the nodes, this one first")
                     List<String> nodes,
             @Mixin HostSetup.HostOptions options,
-            @Mixin AliasOptions aliases)
+            @Mixin AliasOptions aliases,
+            @Mixin ExpiryOptions expiry)
             throws IOException {
+        Instant end = expiry.end();
         HostSetup host = new HostSetup(options, terminal());
         List<String> all = host.found(nodes);
         Optional<NewKey> owner = host.addOwner();
-        JoinToken own = host.invite(all.get(0), aliases.hosts);
+        JoinToken own = host.invite(all.get(0), aliases.hosts, end);
         host.adopt(own);
         for (String node : all.subList(1, all.size())) {
-            show(node, host.invite(node, aliases.hosts));
+            show(node, host.invite(node, aliases.hosts, end));
         }
         owner.ifPresent(
                 key -> print(JsonObject.of("key", key.secret()), "the owner's " + NewKey.SHOWN_ONCE + key.secret()));
@@ -81,15 +101,16 @@ public final class ClusterVerbs extends Subcommand {
     void invite(
             @Parameters(paramLabel = "NAME=HOST[:PORT]") String node,
             @Mixin HostSetup.HostOptions options,
-            @Mixin AliasOptions aliases)
+            @Mixin AliasOptions aliases,
+            @Mixin ExpiryOptions expiry)
             throws IOException {
-        show(node, new HostSetup(options, terminal()).invite(node, aliases.hosts));
+        show(node, new HostSetup(options, terminal()).invite(node, aliases.hosts, expiry.end()));
     }
 
     @Command(name = "join", description = "Makes this host a node of a cluster, or renews its certificate.")
     void join(
             @Parameters(paramLabel = "TOKEN", description = "of init or invite, or a file that has it") String text,
-            @Option(names = "--fresh", description = "rename a data directory that is not empty") boolean isFresh,
+            @Option(names = "--fresh", description = "move earlier data aside") boolean isFresh,
             @Mixin HostSetup.HostOptions options)
             throws IOException {
         JoinToken token = JoinToken.read(text);
@@ -271,7 +292,8 @@ public final class ClusterVerbs extends Subcommand {
     private void show(String node, JoinToken token) throws IOException {
         print(
                 JsonObject.of("node", token.node(), "token", token.text()),
-                "on " + node + ":\n  windlass cluster join " + token.text() + "\n");
+                "on " + node + ", before " + Instant.ofEpochSecond(token.endSeconds())
+                        + ":\n  windlass cluster join --fresh " + token.text() + "\n");
     }
 
     private void report(String node, String detail) {

@@ -14,7 +14,9 @@ import io.windlass.server.settings.SettingsReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bouncycastle.util.IPAddress;
 import picocli.CommandLine.Option;
 
 /** The settings of this host's node, and its certificates in the directory {@code tls} beside them. */
@@ -29,6 +32,7 @@ final class HostSetup {
     private static final int PORT_MAX = 65_535;
     private static final String NODE = "node";
     private static final String PEER_PORT = ":7100";
+    private static final String ASIDE = "~before-cluster";
     private static final Pattern OF_ONE_HOST =
             Pattern.compile("node\\..*|data\\.dir|http\\.host|peers\\.listen|queue\\.advertised"
                     + "|.*\\.tls\\.(certificate|key|authority)");
@@ -123,11 +127,18 @@ final class HostSetup {
     }
 
     /** Makes the token of {@code NAME=HOST[:PORT]}. */
-    JoinToken invite(String node, List<String> aliases) throws IOException {
+    JoinToken invite(String node, List<String> aliases, Instant end) throws IOException {
         PemPair own = new ClusterAuthority(tls).issue(name(node), hosts(node, aliases));
         Settings all = reader.settings();
         if (all.isDefault(Setting.PEERS_NODES)) {
             throw new SettingsException(file + " has no peers.nodes: run windlass cluster init first");
+        }
+        for (String member : all.list(Setting.PEERS_NODES)) {
+            if (name(member).equals(name(node)) && !member.equals(withPort(node))) {
+                throw new SettingsException("peers.nodes has " + member
+                        + ": first change that on every host and restart"
+                        + " them in turn, or invite a new name and then run windlass cluster remove " + name(node));
+            }
         }
         Map<String, String> shared = new TreeMap<>();
         for (Setting setting : Setting.values()) {
@@ -148,7 +159,7 @@ final class HostSetup {
                 all.text(Setting.PEERS_REPLICAS))));
         shared.put(Setting.NODE_ID.key(), name(node));
         shared.put(Setting.PEERS_NODES.key(), nodes);
-        return new JoinToken(own, Files.readString(authority()), shared);
+        return new JoinToken(own, Files.readString(authority()), shared, end.getEpochSecond());
     }
 
     /** Makes this host the node of a token, or renews its certificate if it is that; returns what was done. */
@@ -159,17 +170,18 @@ final class HostSetup {
             token.own().write(tls, NODE, HostFile.SERVICE);
             return "renewed the certificate of node " + token.node();
         }
+        token.refuseIfExpired();
         adopt(token);
         if (GroupCounts.partitions(data()).isEmpty()) {
             return install(token);
         }
         Path data = dataDirectory().toRealPath();
-        Path aside = data.resolveSibling(data.getFileName() + ".before-cluster");
+        Path aside = data.resolve(ASIDE);
         if (!isFresh) {
-            throw new SettingsException(data + " has data, and a node joins empty: --fresh renames it to " + aside
+            throw new SettingsException(data + " has data, and a node joins empty: --fresh moves it to " + aside
                     + ". To keep it in use, run windlass cluster init here");
         }
-        if (Files.exists(aside)) {
+        if (Files.exists(aside.resolve(GroupCounts.FILE))) {
             throw new SettingsException(aside + " exists, and nothing is overwritten: move it away");
         }
         if (systemd.runs(file)) {
@@ -178,8 +190,36 @@ final class HostSetup {
         if (data().isInUse()) {
             throw new IOException("a node runs on " + data + ": stop it first");
         }
-        Files.move(data, aside);
+        setAside(data);
         return "the earlier data is in " + aside + "\n" + install(token);
+    }
+
+    /**
+     * Empties a directory into one inside it that no node reads, since a mount point cannot be renamed. The list of
+     * groups moves last, so a repeated join completes an interrupted one.
+     */
+    private static void setAside(Path directory) throws IOException {
+        Path aside = Files.createDirectories(directory.resolve(ASIDE));
+        List<Path> entries;
+        try (Stream<Path> all = Files.list(directory)) {
+            entries = all.filter(entry -> !entry.equals(aside) && !entry.endsWith("lost+found"))
+                    .sorted(Comparator.comparing(entry -> entry.endsWith(GroupCounts.FILE)))
+                    .toList();
+        }
+        for (Path entry : entries) {
+            if (Files.isDirectory(entry) && isVolume(entry)) {
+                setAside(entry);
+            } else {
+                Files.move(entry, aside.resolve(entry.getFileName()));
+            }
+        }
+    }
+
+    /** Whether another disk is mounted or linked there, as for the archive. */
+    private static boolean isVolume(Path directory) throws IOException {
+        return Files.isSymbolicLink(directory)
+                || !Files.getAttribute(directory, "unix:dev")
+                        .equals(Files.getAttribute(directory.getParent(), "unix:dev"));
     }
 
     /** Takes the settings of a token, and checks them. Writes nothing. */
@@ -202,6 +242,11 @@ final class HostSetup {
         suggest(Setting.HTTP_TLS_KEY, PemPair.keyFile(tls, NODE).toString());
         suggest(Setting.HTTP_HOST, "0.0.0.0");
         suggest(Setting.HTTP_URL, url());
+        // Debian resolves a host's own name to 127.0.1.1. The directory has no TLS, so it must not listen everywhere.
+        String host = PeerConfig.of(reader.settings()).listenHost().orElseThrow();
+        if (!IPAddress.isValid(host) && reader.settings().isDefault(Setting.DIRECTORY_PORT)) {
+            suggest(Setting.PEERS_LISTEN, "0.0.0.0");
+        }
         // The payment sandbox calls its own node.
         suggest(Setting.OUTBOUND_AUTHORITY, authority().toString());
     }
@@ -216,10 +261,12 @@ final class HostSetup {
     String install(JoinToken token) throws IOException {
         token.own().write(tls, NODE, HostFile.SERVICE);
         HostFile.PUBLIC.write(authority(), token.authority());
+        String text = reader.yaml();
         if (Files.exists(file)) {
+            text = SettingsEdit.of(file, text);
             HostFile.SERVICE.write(Path.of(file + ".before-cluster"), Files.readString(file));
         }
-        HostFile.SERVICE.write(file, reader.yaml());
+        HostFile.SERVICE.write(file, text);
         String done = "wrote " + file + "; clients need https, a key, and " + authority() + "\n";
         if (!systemd.runs(file)) {
             return done + "start node " + token.node() + " with: windlass serve --settings " + file;

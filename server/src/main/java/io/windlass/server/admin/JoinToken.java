@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
@@ -21,8 +22,9 @@ import java.util.zip.GZIPOutputStream;
  * @param own the node's certificate and key
  * @param authority the authority's certificate
  * @param settings the node's name and the settings that all nodes share, by key
+ * @param endSeconds its expiry since 1970; 0 in a token of 0.4.0, which has none. The key outlasts it
  */
-record JoinToken(PemPair own, String authority, Map<String, String> settings) {
+record JoinToken(PemPair own, String authority, Map<String, String> settings, long endSeconds) {
     private static final String PREFIX = "windlass-join-";
     private static final int BYTES_MAX = 1 << 20;
 
@@ -35,6 +37,13 @@ record JoinToken(PemPair own, String authority, Map<String, String> settings) {
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException(
                     "the token is not whole: copy it again, or make one with windlass cluster invite");
+        }
+    }
+
+    void refuseIfExpired() {
+        Instant end = Instant.ofEpochSecond(endSeconds);
+        if (endSeconds != 0 && end.isBefore(Instant.now())) {
+            throw new SettingsException("the token expired at " + end + ": make one with windlass cluster invite");
         }
     }
 

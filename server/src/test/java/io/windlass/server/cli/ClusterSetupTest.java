@@ -6,22 +6,33 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.disk.FileView;
 import io.windlass.edge.listener.SelfHandshake;
+import io.windlass.server.it.harness.Project;
 import io.windlass.server.process.Systemd;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that {@code windlass cluster} writes, and its calls of a stand-in for systemd. */
 class ClusterSetupTest {
@@ -66,11 +77,14 @@ class ClusterSetupTest {
         String token = init();
         on("a", "init", "x", "y", "z").refused(2, "invite");
         on("a", "invite", "d.example").refused(2, "NAME=HOST");
+        on("a", "invite", "c=new.example").refused(2, "change that on every host");
+        on("a", "invite", "d=d.example", "--hours=0").refused(2, "at least 1");
         on("b", "invite", "d=d.example").refused(1, "windlass cluster init");
         on("b", "join", token.substring(0, token.length() - 4)).refused(2, "not whole");
         Files.writeString(Files.createDirectories(directory.resolve("b/data")).resolve("groups"), "money=1\n");
         on("b", "join", token).refused(2, "--fresh");
-        Path aside = Files.createDirectory(directory.resolve("b/data.before-cluster"));
+        Path aside = Files.createFile(Files.createDirectory(directory.resolve("b/data/~before-cluster"))
+                .resolve("groups"));
         on("b", "join", "--fresh", token).refused(2, "move it away");
         assertEquals(List.of(), calls());
         Files.delete(aside);
@@ -82,7 +96,7 @@ class ClusterSetupTest {
                         "--fresh",
                         Files.writeString(directory.resolve("token"), token).toString())
                 .done();
-        assertTrue(Files.exists(directory.resolve("b/data.before-cluster/groups")));
+        assertTrue(Files.exists(directory.resolve("b/data/~before-cluster/groups")));
         assertEquals("stop windlass.service", calls().get(0));
         String renewal = on("a", "invite", "2=[::1]").done().json().getString("token");
         assertTrue(on("b", "join", renewal).done().output().contains("renewed"));
@@ -99,6 +113,94 @@ class ClusterSetupTest {
 
         assertTrue(Files.exists(groups));
         assertFalse(calls().contains("stop windlass.service"));
+    }
+
+    @Test
+    void aFreshJoinEmptiesLinkedVolumesAndLeavesThemInPlace() throws IOException {
+        Path volume = Files.createDirectories(directory.resolve("b/volume/lost+found"))
+                .getParent();
+        Path cheap =
+                Files.createDirectories(directory.resolve("b/cheap/partitions")).getParent();
+        Path data = Files.createSymbolicLink(directory.resolve("b/data"), volume);
+        Files.createSymbolicLink(volume.resolve("archive"), cheap);
+        Files.writeString(volume.resolve("groups"), "money=1\n");
+
+        on("b", "join", "--fresh", init()).done();
+
+        assertTrue(Files.exists(data.resolve("lost+found")));
+        assertTrue(Files.exists(data.resolve("~before-cluster/groups")));
+        assertTrue(Files.exists(data.resolve("archive/~before-cluster/partitions")));
+        assertEquals(List.of(), new FileView(data).walk(""));
+    }
+
+    @Test
+    void initChangesValuesWhereTheyStandAndKeepsEveryComment() throws IOException {
+        String shipped = Files.readString(Project.root().resolve("conf/windlass.yaml"));
+        Files.createDirectories(file("a").getParent());
+        Files.writeString(file("a"), "# \uD83D\uDD11\n" + shipped);
+
+        init();
+
+        String written = Files.readString(file("a"));
+        assertEquals(comments("# \uD83D\uDD11\n" + shipped), comments(written));
+        assertTrue(written.contains("\n  host: \"0.0.0.0\"   # the address"), written);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http:\n  keys: # all\n    - k # of Ann\n  # last\n  rate: 7",
+                "{http: {keys: [k], rate: 7}} # flow",
+                "  http.keys: k # indented\n  http.rate: 7\n",
+                "http.keys: >- # folded\n  k\nhttp.rate: 7\n",
+                "http.keys: &key k # anchored\nhttp.rate: 7\n...\n"
+            })
+    void settingsOfAnyLayoutKeepTheirValuesAndComments(String text) throws IOException {
+        Files.createDirectories(file("a").getParent());
+        Files.writeString(file("a"), text);
+
+        init();
+
+        Settings settings = new SettingsReader().file(file("a")).settings();
+        assertEquals("7", settings.text(Setting.HTTP_RATE));
+        assertEquals(2, settings.list(Setting.HTTP_KEYS).size());
+        assertEquals(3, settings.list(Setting.PEERS_NODES).size());
+        String written = Files.readString(file("a"));
+        comments(text).forEach(comment -> assertTrue(written.contains(comment), written));
+    }
+
+    @Test
+    void aHostWithANameListensEverywhereUnlessThatWouldExposeTheDirectory() {
+        on("b", "join", init()).done();
+        on("c", "init", "x", "y", "z", "--set=directory.port=7300").done();
+
+        assertEquals(
+                List.of("0.0.0.0", "", ""),
+                Stream.of("a", "b", "c")
+                        .map(host ->
+                                new SettingsReader().file(file(host)).settings().text(Setting.PEERS_LISTEN))
+                        .toList());
+    }
+
+    @Test
+    void aTokenExpiresAfterADayUnlessAReleaseMadeItWithoutAnEnd() throws Exception {
+        byte[] packed = Base64.getUrlDecoder().decode(init().replace("windlass-join-", ""));
+        JsonObject token = Buffer.buffer(new GZIPInputStream(new ByteArrayInputStream(packed)).readAllBytes())
+                .toJsonObject();
+        // A certificate begins a day before it is issued.
+        Instant end = certificate("a/tls/node").getNotBefore().toInstant().plus(Duration.ofDays(2));
+        assertEquals(
+                0,
+                Duration.between(end, Instant.ofEpochSecond(token.getLong("endSeconds", 0L)))
+                        .toHours());
+
+        String expired = text(token.put("endSeconds", 1));
+        on("b", "join", expired).refused(2, "expired at 1970-01-01T00:00:01Z");
+        assertFalse(Files.exists(file("b")));
+
+        token.remove("endSeconds");
+        on("b", "join", text(token)).done();
+        assertTrue(on("b", "join", expired).done().output().contains("renewed"));
     }
 
     @Test
@@ -120,6 +222,21 @@ class ClusterSetupTest {
         new Systemd(Map.of("PATH", directory.toString(), "NOTIFY_SOCKET", directory + "/socket")).ready();
 
         assertEquals(List.of("--ready"), calls());
+    }
+
+    private static String text(JsonObject token) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(token.toBuffer().getBytes());
+        }
+        return "windlass-join-" + Base64.getUrlEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private static List<String> comments(String yaml) {
+        return yaml.lines()
+                .filter(line -> line.contains("#"))
+                .map(line -> line.substring(line.indexOf('#')))
+                .toList();
     }
 
     private X509Certificate certificate(String name) throws Exception {
