@@ -22,7 +22,9 @@ import io.windlass.server.settings.SettingsException;
 import io.windlass.server.settings.SettingsReader;
 import io.windlass.server.systems.Features;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -120,12 +122,15 @@ public final class Main {
             return FileDisk.open(directory, FileDisk.FILL_BYTES_PER_SECOND, reserveBytes);
         } catch (FileSystemException e) {
             String reason = e.getReason() == null ? "permission denied" : e.getReason();
+            String remedy = e instanceof AccessDeniedException && Files.isDirectory(directory)
+                    ? "give it to this user with chown -R " + System.getProperty("user.name")
+                    : "set data.dir to one that this user may write to";
             throw new IOException(
                     "cannot write to the data directory "
                             + directory.toAbsolutePath().normalize()
                             + " ("
                             + reason
-                            + "): set data.dir to one that this user may write to",
+                            + "): " + remedy,
                     e);
         }
     }

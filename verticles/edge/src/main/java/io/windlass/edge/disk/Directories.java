@@ -1,12 +1,15 @@
 package io.windlass.edge.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Comparator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +42,34 @@ public final class Directories {
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("other users may be able to read {}: {}", directory, e.toString());
         }
+    }
+
+    /** If root runs this in another user's directory, gives that user root's files. Follows no link. */
+    static void giveToOwner(Path directory) {
+        try {
+            if ("root".equals(System.getProperty("user.name")) && Files.exists(directory) && !isOfRoot(directory)) {
+                give(directory, Files.getOwner(directory));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn(
+                    "files of root may be left in {}: give them to its owner with chown -R ({})",
+                    directory,
+                    e.toString());
+        }
+    }
+
+    private static void give(Path directory, UserPrincipal owner) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path path : all.toList()) {
+                if (isOfRoot(path) && !path.startsWith(directory.resolve("lost+found"))) {
+                    Files.setAttribute(path, "posix:owner", owner, LinkOption.NOFOLLOW_LINKS);
+                }
+            }
+        }
+    }
+
+    private static boolean isOfRoot(Path path) throws IOException {
+        return Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0);
     }
 
     /** Deletes a directory and everything below it, if it exists. */

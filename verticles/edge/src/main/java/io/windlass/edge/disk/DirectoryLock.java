@@ -79,9 +79,11 @@ final class DirectoryLock implements Closeable {
                 "the data directory " + directory + " is in use by another process: stop it, or set another data.dir");
     }
 
+    /** Every writer holds the lock, so this is where root leaves its files to the directory's owner. */
     @Override
     public void close() throws IOException {
         try {
+            Directories.giveToOwner(directory);
             channel.close();
         } finally {
             HELD.remove(directory);
