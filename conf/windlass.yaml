@@ -73,7 +73,7 @@ outbound:           # webhooks, receivers, risk checks, scrapes and forwarding
                     # auto: none, but all in a data directory of 0.3.0 or earlier
 
 binary:
-  port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port
+  port: 7070        # the binary protocol, with the host and TLS of http; 0: any free port; off: disabled
   credit: 32768     # maximum transfers and calls in flight on a connection; fewer with many connections
 
 resp:

@@ -79,12 +79,7 @@ final class NodePorts {
         SharedHttp open = metrics.serve(shared, info.version());
         SharedBinary alone = SharedBinary.of(registry, shared.callers(), all, shared.allBodies(), replies);
         SharedBinary sharedBinary = config.peers().nodes().isEmpty() ? alone : alone.with(leaders);
-        BinarySettings binary = config.binary().settings();
-        return servers.deploy(
-                        "binary protocol",
-                        () -> new BinaryVerticle(binary, features, service, sharedBinary),
-                        BinaryVerticle::port,
-                        binary.address())
+        return binary(sharedBinary)
                 .onSuccess(info::binaryPort)
                 .compose(port -> resp(shared, all))
                 .compose(port -> queue.deploy(registry, shared, all, otherReplies))
@@ -93,6 +88,18 @@ final class NodePorts {
                         () -> new HttpVerticle(http, features, service, info, open),
                         HttpVerticle::port,
                         http.address()));
+    }
+
+    private Future<Integer> binary(SharedBinary shared) {
+        if (!config.binary().isOn()) {
+            return Future.succeededFuture(0);
+        }
+        BinarySettings settings = config.binary().settings();
+        return servers.deploy(
+                "binary protocol",
+                () -> new BinaryVerticle(settings, features, service, shared),
+                BinaryVerticle::port,
+                settings.address());
     }
 
     private Future<Integer> resp(SharedHttp http, OpenConnections all) {

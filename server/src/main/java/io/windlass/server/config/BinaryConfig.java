@@ -13,19 +13,23 @@ import io.windlass.server.settings.Settings;
  * The settings of the binary port; shared values come from the HTTP settings.
  *
  * @param settings its address and limits
+ * @param isOn whether the node opens the port
  */
-public record BinaryConfig(BinarySettings settings) {
+public record BinaryConfig(BinarySettings settings, boolean isOn) {
     private static final int CREDIT_MAX = 1 << 20;
 
     static BinaryConfig of(Settings settings, HttpSettings http) {
         HttpTimes times = http.times();
-        return new BinaryConfig(new BinarySettings(
-                new Address(http.address().host(), settings.number(Setting.BINARY_PORT, 0, 65_535)),
-                http.tls(),
-                http.sizes().body(),
-                settings.number(Setting.BINARY_CREDIT, 1, CREDIT_MAX),
-                http.sizes().bounds(),
-                new BinaryTimes(times.header(), times.body(), times.idle())));
+        boolean isOn = !settings.text(Setting.BINARY_PORT).equals("off");
+        return new BinaryConfig(
+                new BinarySettings(
+                        new Address(http.address().host(), isOn ? settings.number(Setting.BINARY_PORT, 0, 65_535) : 0),
+                        http.tls(),
+                        http.sizes().body(),
+                        settings.number(Setting.BINARY_CREDIT, 1, CREDIT_MAX),
+                        http.sizes().bounds(),
+                        new BinaryTimes(times.header(), times.body(), times.idle())),
+                isOn);
     }
 
     /** Writes its limits for {@code GET /v1/info}. */

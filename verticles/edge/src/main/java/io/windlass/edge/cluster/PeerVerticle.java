@@ -6,7 +6,9 @@ import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import io.windlass.edge.listener.Address;
 import io.windlass.edge.listener.Certificates;
+import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +53,7 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
         return vertx.createNetServer(settings.serverOptions())
                 .connectHandler(this::opened)
                 .listen()
+                .recover(this::cannotListen)
                 .compose(server -> secure(server).onSuccess(done -> onListening(server)));
     }
 
@@ -101,6 +104,17 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
             // Logged once, because a misconfigured node retries several times a second.
             LOG.warn("rejected a connection to the peer port: {}", why);
         }
+    }
+
+    private Future<NetServer> cannotListen(Throwable problem) {
+        Address own = settings.nodes().get(settings.node());
+        return Future.failedFuture(
+                problem instanceof IOException
+                        ? new IOException(
+                                "cannot listen for peers on " + own.withPort(own.port()) + " (" + problem.getMessage()
+                                        + "): peers.nodes or peers.listen must name this host and a free port",
+                                problem)
+                        : problem);
     }
 
     private void onListening(NetServer server) {
