@@ -64,7 +64,7 @@ launch() {
         set -- serve "$@"
     fi
     [[ $1 != replay ]] || options+=("@$root/conf/jvm-replay.options")
-    [[ ! $1 =~ ^(status|keys|cluster|help|completion|-.*)$ ]] || options+=("@$root/conf/jvm-brief.options")
+    [[ ! $1 =~ ^(status|check|keys|cluster|help|completion|-.*)$ ]] || options+=("@$root/conf/jvm-brief.options")
     exec "$java" "${options[@]}" -Dwindlass.home="$root" -cp "$root/${class_path//:/":$root/"}" \
         io.windlass.server.Verbs "$@"
 }

@@ -14,6 +14,7 @@ import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.server.config.MapTiles;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.PartitionGroup;
+import io.windlass.server.config.Systems;
 import io.windlass.server.console.Console;
 import io.windlass.server.console.LiveFigures;
 import io.windlass.server.manual.Manual;
@@ -85,7 +86,23 @@ final class NodeInfo implements NodeStatus {
 
     @Override
     public Document infoForOperator() {
-        return info(budget.largestHolders());
+        Document common = info(budget.largestHolders());
+        return out -> {
+            common.write(out);
+            out.object("setup", this::setup);
+        };
+    }
+
+    /** Writes the settings that {@code windlass check} judges. They would show a stranger where the node is weak. */
+    private void setup(DocumentWriter out) {
+        NodeConfig config = budget.config();
+        out.flag(
+                "open_peer_port",
+                !config.peers().nodes().isEmpty() && config.peers().tls().isEmpty());
+        out.flag(
+                "sandbox",
+                config.systems().has(Systems.Name.PAYMENTS) && config.payments().hasSandbox());
+        out.flag("ships_log", config.store().shippingSeconds() > 0);
     }
 
     private Document info(List<Document> holders) {

@@ -1,5 +1,6 @@
 package io.windlass.server;
 
+import io.windlass.server.admin.CheckVerb;
 import io.windlass.server.admin.ClusterVerbs;
 import io.windlass.server.admin.KeysVerbs;
 import io.windlass.server.admin.NewKey;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             Verbs.Serve.class,
             StatusVerb.class,
+            CheckVerb.class,
             KeysVerbs.class,
             ClusterVerbs.class,
             Backup.class,

@@ -83,6 +83,11 @@ final class BackupSchedule {
                 "windlass.backup.duration.seconds",
                 "The time that this node's last backup took",
                 () -> seconds);
+        gauge(
+                registry,
+                "windlass.backup.timestamp.seconds",
+                "When the newest scheduled backup began; 0 without one, and on a node that is not in charge",
+                () -> newest / 1e3);
         FunctionCounter.builder("windlass.backup.failures", failures, AtomicLong::get)
                 .description("Scheduled backups that have failed")
                 .register(registry);

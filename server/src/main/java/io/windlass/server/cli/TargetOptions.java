@@ -65,8 +65,7 @@ public final class TargetOptions {
 
     /** Creates a client of the node, which is closed with the terminal. */
     public NodeApi connect(Terminal terminal) throws IOException {
-        Optional<Path> trusted =
-                authority.or(() -> terminal.variable("WINDLASS_CACERT").map(Path::of));
+        Optional<Path> trusted = trusted(terminal);
         Optional<Path> own = named(terminal).isPresent()
                 ? Optional.empty()
                 : settings(terminal)
@@ -80,6 +79,15 @@ public final class TargetOptions {
                 own.isPresent() ? NodeTrust.ofLocal(own.get(), trusted) : NodeTrust.of(trusted));
     }
 
+    /** Creates a client of another node, with the same key and trust. */
+    public NodeApi connectTo(Terminal terminal, String address) throws IOException {
+        return connect(terminal, parse(address), key(terminal), NodeTrust.of(trusted(terminal)));
+    }
+
+    private Optional<Path> trusted(Terminal terminal) {
+        return authority.or(() -> terminal.variable("WINDLASS_CACERT").map(Path::of));
+    }
+
     /** Creates a client of a node that has no keys and no TLS, whatever the options say. */
     public static NodeApi connectOpen(Terminal terminal, URI address) throws IOException {
         return connect(terminal, address, "", NodeTrust.of(Optional.empty()));
@@ -87,13 +95,18 @@ public final class TargetOptions {
 
     private static NodeApi connect(Terminal terminal, URI node, String key, HttpClientOptions trusted) {
         FileSystemOptions noCache = new FileSystemOptions().setClassPathResolvingEnabled(false);
-        Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(noCache));
+        // On a busy host the loading of classes blocks a loop, and the traces of that would bury the result.
+        Vertx vertx = Vertx.vertx(
+                new VertxOptions().setFileSystemOptions(noCache).setBlockedThreadCheckInterval(Integer.MAX_VALUE));
         terminal.atEnd(vertx::close);
         return new NodeApi(vertx, node, key, trusted);
     }
 
     URI address(Terminal terminal) throws VerbFailure {
-        String text = named(terminal).orElseGet(() -> local(terminal));
+        return parse(named(terminal).orElseGet(() -> local(terminal)));
+    }
+
+    private static URI parse(String text) throws VerbFailure {
         String wrong = "--target is host:port or https://host:port";
         try {
             URI address = new URI(text.contains("://") ? text : "http://" + text);

@@ -63,6 +63,9 @@ class ClusterVerbsIT {
                         peer(3),
                         "--set=http.port=" + httpPort,
                         "--set=queue.port=" + kafkaPort,
+                        "--set=psp=none",
+                        "--set=backup.to=" + directory.resolve("backups"),
+                        "--set=backup.log.seconds=10",
                         "--set=peers.timeout.millis=1500")
                 .done()
                 .output()
@@ -76,6 +79,8 @@ class ClusterVerbsIT {
         running.values().forEach(LocalNode::client);
 
         Await.until(() -> on(2, "can-stop", "1").exit() == 0);
+        Await.untilAsserted(() -> assertEquals(List.of(), failedChecks(1, 2, 3)));
+        assertTrue(failedChecks(1, 2).contains("nodes"));
         on(2, "can-stop", "1", "2").refused(3, "do not stop");
         on(2, "can-stop", "9").refused(2, "the nodes are 1, 2, 3");
         assertEquals(FormatFeature.NEWEST, api(3).get("/v1/info").orElseThrow().getInteger("format"));
@@ -93,6 +98,7 @@ class ClusterVerbsIT {
         on(1, "remove", "1").refused(2, "--target");
         running.remove(1).close();
         Await.until(() -> on(2, "can-stop").exit() == 3 || on(3, "can-stop").exit() == 3);
+        assertTrue(failedChecks(1, 2, 3, 4).contains("nodes"));
         on(2, "remove", "1").done();
 
         api(4).send("POST", "/v1/transfers", new JsonObject(TRANSFER.formatted("t-2")));
@@ -140,6 +146,15 @@ class ClusterVerbsIT {
                             .sorted()
                             .toList());
         }
+    }
+
+    private List<String> failedChecks(Integer... hosts) {
+        return CheckVerbTest.failed(VerbRun.with(
+                Map.of("WINDLASS_KEY", key, "WINDLASS_CACERT", directory + "/1/tls/authority.crt"),
+                Stream.concat(
+                                Stream.of("check", "--json"),
+                                Stream.of(hosts).map(host -> "https://" + address(host) + ":" + httpPort))
+                        .toArray(String[]::new)));
     }
 
     private void fillSingleNode() throws IOException {

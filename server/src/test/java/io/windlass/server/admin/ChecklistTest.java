@@ -1,0 +1,60 @@
+package io.windlass.server.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ChecklistTest {
+    private static final long NOW_SECONDS = 100_000;
+
+    /** The answers of a node that just passes every check. */
+    private static final String ANSWERS = """
+            {"node_id":"1","limits":{"key_required":true},
+             "setup":{"open_peer_port":false,"sandbox":false,"ships_log":true}};
+            {"nodes":[{"name":"1"}],"partitions":[{"leader":"2","replicas":["1","2","3"],"missing":[]}]};
+            windlass_ready 1.0
+            windlass_certificate_end_timestamp_seconds{file="a b"} 1309600
+            windlass_backup_timestamp_seconds 6400
+            windlass_backup_failing 0
+            windlass_backup_log_lag_seconds 120
+            windlass_clock_offset_seconds{node="2"} -0.25
+            disk_free_bytes{path="/"} 200
+            disk_total_bytes{path="/"} 1.0E3
+            windlass_memory_utilization{part="money"} 0.5
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodes        | name":"1    | name":"2
+            ready        | ready 1     | ready 0
+            peers        | port":false | port":true
+            certificates | 1309600     | 1309599
+            replicas     | []          | ["3"]
+            replicas     | :"2"        | :null
+            backup       | 6400        | 6399
+            backup       | failing 0   | failing 1
+            shipping     | 120         | 121
+            clocks       | -0.25       | -0.26
+            clocks       | -0.25       | NaN
+            disk         | 200         | 199
+            disk         | disk_free   | other
+            memory       | 0.5         | +Inf
+            """)
+    void eachFaultFailsItsOwnCheckAlone(String check, String sound, String faulty) {
+        String[] answers = ANSWERS.replace(sound, faulty).split(";", -1);
+        NodeFacts node = new NodeFacts(
+                URI.create("https://a"), new JsonObject(answers[0]), new JsonObject(answers[1]), answers[2]);
+
+        assertEquals(
+                List.of(check),
+                new Checklist(List.of(node), NOW_SECONDS)
+                        .lines().stream()
+                                .filter(line -> !line.isOk())
+                                .map(Checklist.CheckLine::name)
+                                .toList());
+    }
+}
