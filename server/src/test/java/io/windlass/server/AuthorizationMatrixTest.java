@@ -49,6 +49,7 @@ class AuthorizationMatrixTest {
     private static final Set<Scope> ALL = EnumSet.allOf(Scope.class);
 
     private static final Set<Scope> WRITES = EnumSet.of(Scope.WRITE);
+    private static final Set<Scope> OPERATES = EnumSet.of(Scope.OPERATE);
     private static final Set<Scope> READS = EnumSet.of(Scope.READ, Scope.WRITE);
 
     @TempDir
@@ -63,7 +64,7 @@ class AuthorizationMatrixTest {
     void start() throws Exception {
         List<String> lines = new ArrayList<>();
         Random random = new Random(11);
-        for (Set<Scope> scopes : List.of(ALL, WRITES, READS)) {
+        for (Set<Scope> scopes : List.of(ALL, WRITES, READS, OPERATES)) {
             for (String tenant : List.of(OWN, OTHER)) {
                 KeySecret secret = KeySecret.draw(random);
                 keys.put(tenant + scopes, secret);
@@ -97,6 +98,9 @@ class AuthorizationMatrixTest {
                     Map<String, String> values = Map.of(condition.field().name(), condition.example());
                     assertEquals(403, call(endpoint, values, OWN, WRITES).status(), values::toString);
                     assertNotEquals(403, call(endpoint, values, OWN, ALL).status(), values::toString);
+                    if (values.containsKey("value_date")) {
+                        assertEquals(403, call(endpoint, values, OWN, OPERATES).status(), endpoint::path);
+                    }
                 }
             }
         }

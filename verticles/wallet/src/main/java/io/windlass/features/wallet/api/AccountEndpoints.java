@@ -52,7 +52,10 @@ final class AccountEndpoints {
                             PATH + "/balance",
                             Endpoint.Scope.READ,
                             "Reads the current or historical balances of an account")
-                    .reads(BalanceRequest.class, WalletResults.BALANCE, BalanceRequest::balance),
+                    .reads(
+                            BalanceRequest.DatedRequest.class,
+                            WalletResults.BALANCE,
+                            BalanceRequest.DatedRequest::balance),
             operation(
                     104, "/freeze", "Freezes an account for debits, credits or both", AccountEdit.FreezeRequest.class),
             operation(105, "/unfreeze", "Unfreezes an account", AccountEdit.UnfreezeRequest.class),

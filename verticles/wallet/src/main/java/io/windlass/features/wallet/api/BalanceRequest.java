@@ -4,17 +4,40 @@ import io.windlass.features.wallet.history.BalanceAt;
 import io.windlass.features.wallet.history.PastMoment;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.history.StripedBalanceAt;
+import io.windlass.features.wallet.history.ValueBalance;
+import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.WalletDocuments;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /** A question about an account at the moment that it names, or at the newest event. */
 record BalanceRequest(AccountRequest account, PastMoment.Parameters at) {
+    /** The same for a balance, which may go by value date. */
+    record DatedRequest(
+            BalanceRequest booked, @Described.AskedDay Optional<LocalDate> valueDate) {
+        Read<Verb.Asking<Wallets>> balance(Request request) {
+            if (valueDate.isEmpty()) {
+                return booked.balance(request);
+            }
+            if (booked.at.atPosition().isPresent()) {
+                return Read.bad(FieldType.INVALID_FIELD, "at_position", "value_date takes no at_position: use at_time");
+            }
+            AccountId id = AccountId.of(request.tenant(), booked.account.accountId());
+            return booked.at
+                    .read(request.timeNanos())
+                    .then(then ->
+                            WalletFields.withValueDates(request, new ValueBalance(id, valueDate.get(), then).plan()));
+        }
+    }
 
     Read<Verb.Asking<Wallets>> balance(Request request) {
         return at.read(request.timeNanos())

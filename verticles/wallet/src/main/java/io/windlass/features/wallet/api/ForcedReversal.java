@@ -10,6 +10,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rights to a forced reversal, which creates debt as an overdraft limit does. */
 final class ForcedReversal {
@@ -17,7 +18,7 @@ final class ForcedReversal {
     static final Access ACCESS = new Access.Raised(
             Endpoint.Scope.WRITE,
             Endpoint.Scope.OPERATE,
-            List.of(new Access.Condition<>(FIELD, isForced -> isForced, "true")));
+            List.of(new Access.Condition<>(FIELD, isForced -> isForced, "true"), DatingRights.CONDITION));
 
     private ForcedReversal() {}
 
@@ -25,14 +26,11 @@ final class ForcedReversal {
         return request.find(FIELD).orElse(false);
     }
 
-    /** Returns {@code reversal}, unless it is forced and must not run. */
+    /** Returns {@code reversal}, unless it is forced or dated and must not run. */
     static Read<Plan<Wallets>> checked(Request request, Plan<Wallets> reversal) {
-        if (!isWanted(request)) {
-            return Read.good(reversal);
-        }
-        if (!request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, "")) {
+        if (isWanted(request) && !request.principal().may(Wallets.SYSTEM, Endpoint.Scope.WRITE, "")) {
             return Read.bad(Malformed.FORBIDDEN, "", "force needs wallet:write as well as wallet:operate");
         }
-        return Read.good(reversal);
+        return DatingRights.checked(request, Stream.of(""), reversal);
     }
 }

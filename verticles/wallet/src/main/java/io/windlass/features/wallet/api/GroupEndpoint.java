@@ -24,6 +24,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The endpoint for atomic groups of transfers and steps of holds. */
 final class GroupEndpoint {
@@ -39,7 +40,7 @@ final class GroupEndpoint {
             136,
             Endpoint.Method.POST,
             "/v1/transfers/group",
-            Endpoint.Scope.WRITE,
+            DatingRights.ACCESS,
             "Executes several transfers and hold operations atomically",
             List.of(
                     WalletFields.GROUP_ID,
@@ -49,12 +50,20 @@ final class GroupEndpoint {
                     WalletFields.METADATA,
                     WalletFields.REFERENCE,
                     Split.TOTAL,
-                    Split.CURRENCY),
+                    Split.CURRENCY,
+                    WalletFields.VALUE_DATE),
             Optional.of(WalletFields.GROUP_ID),
             new Verb.Submit<>(
-                    WalletResults.GROUP, List.of(Answer.Success.DONE, Answer.Success.PENDING), GroupEndpoint::read));
+                    WalletResults.GROUP,
+                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                    GroupEndpoint::readIfAllowed));
 
     private GroupEndpoint() {}
+
+    private static Read<Verb.Intent<Wallets>> readIfAllowed(Request request) {
+        Stream<String> accounts = request.get(LEGS).stream().flatMap(leg -> leg.names().stream());
+        return DatingRights.checked(request, accounts, request).then(GroupEndpoint::read);
+    }
 
     private static Read<Verb.Intent<Wallets>> read(Request request) {
         int bytes = request.get(LEGS).stream()
@@ -100,6 +109,7 @@ final class GroupEndpoint {
                 legs.get(0)
                         .with(Note.of(request)
                                 .referenced(request)
+                                .datedBy(request)
                                 .ofLeg(all.get(0).remark())));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);

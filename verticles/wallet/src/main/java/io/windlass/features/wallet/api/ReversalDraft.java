@@ -176,7 +176,10 @@ final class ReversalDraft {
         Transfer reversal = back(
                 transfer,
                 ((Read.Good<Long>) units).value(),
-                Note.ofTransfer(request, List.of()).marked(marks).reversing(Optional.of(reversed)));
+                Note.ofTransfer(request, List.of())
+                        .datedBy(request)
+                        .marked(marks)
+                        .reversing(Optional.of(reversed)));
         return Plan.submit(GuardedRequest.of(
                 Catalog.of(request),
                 reversal,
@@ -205,7 +208,7 @@ final class ReversalDraft {
             Transaction.Part part = parts.get(i);
             long units = amountOf.apply(part);
             if (units > 0) {
-                Note note = legs.isEmpty() ? Note.of(request).marked(marks) : Note.NONE;
+                Note note = legs.isEmpty() ? Note.of(request).datedBy(request).marked(marks) : Note.NONE;
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }

@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.history.InTransit;
-import io.windlass.features.wallet.history.PastCut;
 import io.windlass.features.wallet.history.PastTrialBalance;
 import io.windlass.features.wallet.history.Transaction;
 import io.windlass.features.wallet.history.TransferList;
@@ -28,7 +27,6 @@ import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
 import io.windlass.features.wallet.tcc.TccPhases;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
@@ -53,15 +51,9 @@ final class TransferEndpoints {
     private static final Verb.Submit<Wallets> SUBMIT_DATED = new Verb.Submit<>(
             WalletResults.TRANSFER, SUCCESSES, request -> read(request, request.find(WalletFields.VALUE_DATE)));
 
-    /** A value date changes the books of the past, so it needs the scope {@code operate}. */
-    private static final Access DATING = new Access.Raised(
-            Endpoint.Scope.WRITE,
-            Endpoint.Scope.OPERATE,
-            List.of(new Access.Condition<>(WalletFields.VALUE_DATE, day -> true, WalletFields.VALUE_DATE.example())));
-
     static final List<Endpoint<Wallets>> ALL = List.of(
-            dated(111, "/v1/wallet/balance-transfer", DATING),
-            dated(112, "/v1/transfers", DATING),
+            dated(111, "/v1/wallet/balance-transfer", DatingRights.ACCESS),
+            dated(112, "/v1/transfers", DatingRights.ACCESS),
             batch(),
             datedBatch(),
             RecordEndpoint.get(
@@ -82,7 +74,7 @@ final class TransferEndpoints {
                             Endpoint.Scope.READ,
                             "Computes the trial balance of every currency, now, at a cut or at a time")
                     .serves(
-                            PastCut.CutParameters.class,
+                            PastTrialBalance.BooksRequest.class,
                             form -> new Verb.Scan<>(
                                     RecordEndpoint.result(TrialBalance.Books.class),
                                     request -> new TrialBalance(request.tenant()),
@@ -122,7 +114,8 @@ final class TransferEndpoints {
                             WalletFields.CAPTURED,
                             WantedPayment.KIND,
                             LegAmount.FIELD,
-                            ForcedReversal.FIELD),
+                            ForcedReversal.FIELD,
+                            WalletFields.VALUE_DATE),
                     Optional.of(WalletFields.REVERSAL_ID),
                     new Verb.Run<>(
                             WalletResults.TRANSFER,
@@ -192,10 +185,7 @@ final class TransferEndpoints {
 
     private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {
         if (valueDate.isPresent() && !mayMove(request)) {
-            return Read.bad(
-                    Malformed.FORBIDDEN,
-                    "",
-                    "a transfer with a value_date needs wallet:write as well as wallet:operate");
+            return new Read.Bad<>(DatingRights.FORBIDDEN);
         }
         String from = request.get(WalletFields.FROM);
         String to = request.get(WalletFields.TO);

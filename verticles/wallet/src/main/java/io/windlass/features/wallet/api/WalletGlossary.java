@@ -108,8 +108,7 @@ public final class WalletGlossary {
                     the same id again gives the first answer.
                     transfer_id: The id of the transfer whose money goes back.
                     transfers: The transfers, decided in this order.
-                    value_date: The date under which the journal shows the transfer, if it is \
-                    not that \
+                    value_date: The day on which the transfer counts in the books by value date, if it is not that \
                     of its booking. Setting it needs the scope operate.
                     version: Grows with each change of the account: by one, or by more after a restore.
                     wait: The moment of the answer: when the transfer is decided, or when both \

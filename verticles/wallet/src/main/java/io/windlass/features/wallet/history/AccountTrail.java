@@ -78,6 +78,18 @@ final class AccountTrail {
         return read(new Link(stop.version - 1, stop.step.previous()));
     }
 
+    /** The events with versions above {@code low} and up to {@code high}, the newest first. */
+    List<StatementRow> rows(long low, long high) {
+        List<StatementRow> rows = new ArrayList<>();
+        Optional<Stop> stop = high > low ? Optional.of(version(high)) : Optional.empty();
+        while (stop.isPresent() && stop.get().version > low) {
+            Optional<Stop> earlier = stop.filter(one -> one.version > 1).map(this::before);
+            rows.add(StatementRow.of(stop.get(), earlier));
+            stop = earlier;
+        }
+        return rows;
+    }
+
     /**
      * Follows the longest link whose target is still {@code tooNew}: at most 63 steps per lower
      * level.

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.holds.BranchPaid;
 import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.TransferNoted;
@@ -122,6 +123,20 @@ record Movement(Transfer transfer, int leg, Direction sides) {
             return single(captured.paid(), captured.to().isPresent() ? Direction.BOTH : Direction.DEBIT);
         }
         return of(shares(event), state);
+    }
+
+    /** The note with the value date of all that an event posts. Reads no rows. */
+    static Note note(Event<Wallets> event) {
+        if (event instanceof TransferNoted noted) {
+            return noted.cause().transfer().note();
+        }
+        if (event instanceof TransferEnded ended) {
+            return ended.transfer().note();
+        }
+        if (event instanceof CreditDecided credit) {
+            return credit.cause().transfer().note();
+        }
+        return shares(event).stream().findFirst().map(Share::note).orElse(Note.NONE);
     }
 
     private static List<Movement> single(Transfer transfer, Direction sides) {

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos) {
     static final String CUT = "cut";
+    static final PastCut NEWEST = new PastCut(Optional.empty(), Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** The query parameters that name a cut. */
     public record CutParameters(

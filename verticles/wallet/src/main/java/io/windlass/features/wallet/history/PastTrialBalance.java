@@ -1,7 +1,12 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.history.ValueDateIndex.Shifts;
+import io.windlass.features.wallet.history.ValueTrail.DayPlace;
+import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
@@ -12,7 +17,11 @@ import io.windlass.kernel.lineage.Lineage;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,21 +35,32 @@ import java.util.stream.LongStream;
 /**
  * The trial balance at a moment of the past. Each account gives the balance that its last event
  * before that moment has stored. A round does a bounded part of that in each partition.
+ *
+ * <p>With a value date, the movements of later dates leave the accounts, and those between partitions leave the
+ * clearing accounts too.
  */
-public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets> {
+public record PastTrialBalance(int tenant, PastCut past, Optional<LocalDate> valueDate) implements Plan<Wallets> {
     private static final int ACCOUNTS_MAX = 500;
 
-    /** Empty if the request names no cut and no time. */
-    public static Optional<Plan<Wallets>> of(PastCut.CutParameters at, Request request) {
-        Read<Optional<PastCut>> read = at.read(request);
+    /** The parameters of a trial balance. */
+    public record BooksRequest(
+            PastCut.CutParameters at, @Described.AskedDay Optional<LocalDate> valueDate) {}
+
+    /** Empty if the request names no cut, no time and no value date. */
+    public static Optional<Plan<Wallets>> of(BooksRequest asked, Request request) {
+        Read<Optional<PastCut>> read = asked.at
+                .read(request)
+                .then(past -> asked.valueDate.isEmpty()
+                        ? Read.good(past)
+                        : WalletFields.withValueDates(request, Optional.of(past.orElse(PastCut.NEWEST))));
         return read instanceof Read.Good<Optional<PastCut>> good
-                ? good.value().map(past -> new PastTrialBalance(request.tenant(), past))
+                ? good.value().map(past -> new PastTrialBalance(request.tenant(), past, asked.valueDate))
                 : Optional.of(partitions -> Plan.refuse(((Read.Bad<?>) read).why()));
     }
 
     @Override
     public Plan.Step<Wallets, Answer> begin(int partitions) {
-        return Plan.readAll(partitions, new Step(tenant, past, Optional.empty()))
+        return Plan.readAll(partitions, new Step(tenant, past, Optional.empty(), valueDate))
                 .then(this::next);
     }
 
@@ -58,7 +78,7 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
         if (!walks.stream().allMatch(Walk::isDone)) {
             return Plan.readEach(
                             IntStream.range(0, walks.size()),
-                            index -> new Step(tenant, past, Optional.of(walks.get(index))))
+                            index -> new Step(tenant, past, Optional.of(walks.get(index)), valueDate))
                     .then(this::next);
         }
         Map<Integer, TrialBalance.Part> parts = new LinkedHashMap<>();
@@ -84,7 +104,11 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
         }
     }
 
-    private record Step(int tenant, PastCut past, Optional<Walk> before) implements Lookup<Wallets, Walk> {
+    private record Step(
+            int tenant,
+            PastCut past,
+            Optional<Walk> before,
+            @Since(5) Optional<LocalDate> valueDate) implements Lookup<Wallets, Walk> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Walk> found) {
             Optional<Answer> refusal = past.refusal(state, now);
@@ -103,23 +127,39 @@ public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets
                     .flatMap(Optional::stream)
                     .filter(account -> account.profile().tenant() == tenant)
                     .toList();
-            return new Finding.Traced<>(log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
+            Function<Map<WalletAccount, Shifts>, Finding.Trace<Wallets>> trace =
+                    shifts -> log -> read(log, walk, some, shifts).andThen(next -> Lookup.done(found, next));
+            return valueDate.isEmpty()
+                    ? new Finding.Traced<>(trace.apply(Map.of()))
+                    : state.part(ValueDateIndex.class).readAll(state, now, some, trace);
         }
 
-        private Function<Wallets, Walk> read(LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some) {
+        private Function<Wallets, Walk> read(
+                LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some, Map<WalletAccount, Shifts> shifts) {
             long sequence = walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
             Map<AccountProfile, Long> balances = new LinkedHashMap<>();
             for (WalletAccount account : some) {
                 posted(log, account, sequence).ifPresent(posted -> balances.put(account.profile(), posted));
             }
+            Map<AccountProfile, BigInteger> values = new HashMap<>();
+            valueDate.map(LocalDate::toEpochDay).ifPresent(day -> {
+                long booked = ValueTrail.bookedBy(log, day);
+                shifts.forEach((account, own) -> values.put(
+                        account.profile(),
+                        new ValueTrail(log, account, own, sequence).balance(DayPlace.endOf(day), booked)));
+            });
             PastTransit transit = new PastTransit(tenant, walk.transit);
             Consumer<Wallets> undo = transit.read(log, sequence);
             long next = walk.nextAccount + ACCOUNTS_MAX;
             int writer = log.ancestry().partitionAt(sequence);
             return state -> {
                 var sums = new TrialBalance.Part(writer, sequence, new TreeMap<>(walk.accounts.lines()));
-                balances.forEach((account, posted) ->
-                        sums.addAccount(state.currency(account.currency()), account.kind(), posted));
+                balances.forEach((account, posted) -> {
+                    Currency currency = state.currency(account.currency());
+                    BigInteger counted = values.getOrDefault(account, BigInteger.valueOf(posted));
+                    sums.addAccount(currency, account.kind(), counted);
+                    sums.addTransit(currency, BigInteger.valueOf(posted).subtract(counted));
+                });
                 undo.accept(state);
                 return new Walk(
                         sums, transit.progress(), next, walk.lastAccount, next > walk.lastAccount && transit.isDone());

@@ -35,7 +35,7 @@ import java.util.function.Function;
  */
 public record Statement(int tenant, String accountId, StatementCursor place, int limit) implements Question<Wallets> {
     /** The maximum number of events scanned per page, since few of them may have moved money. */
-    private static final int EVENTS_MAX = 20_000;
+    static final int EVENTS_MAX = 20_000;
 
     private static final int EVENTS_MIN = 64;
 
@@ -129,16 +129,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
 
     /** The rows for versions {@code first} to {@code last}, in the requested order. */
     private List<StatementRow> rows(AccountTrail trail, long first, long last) {
-        List<StatementRow> rows = new ArrayList<>();
-        Stop stop = trail.version(last);
-        while (stop.version() >= first) {
-            Optional<Stop> earlier = stop.version() == 1 ? Optional.empty() : Optional.of(trail.before(stop));
-            rows.add(StatementRow.of(stop, earlier));
-            if (earlier.isEmpty()) {
-                break;
-            }
-            stop = earlier.get();
-        }
+        List<StatementRow> rows = trail.rows(first - 1, last);
         if (!place.descending()) {
             Collections.reverse(rows);
         }

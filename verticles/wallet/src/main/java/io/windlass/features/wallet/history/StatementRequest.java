@@ -1,9 +1,11 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.features.wallet.history.StatementCursor.ValueDays;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -14,6 +16,7 @@ import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.StoredCode;
 import io.windlass.kernel.record.StoredCode.Code;
 import io.windlass.kernel.record.Tenant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +29,13 @@ public record StatementRequest(
         @Property(defaultValue = "asc") Order order,
 
         @Property(pattern = "^[A-Za-z0-9_-]+$", max = 1_024, example = "AQ")
-        Optional<String> cursor) {
+        Optional<String> cursor,
+
+        @Property(value = "Orders the statement by value date, from this day on.", example = "2026-01-01")
+        Optional<LocalDate> firstValueDate,
+
+        @Property(value = "Orders the statement by value date, up to the end of this day.", example = "2026-01-31")
+        Optional<LocalDate> lastValueDate) {
 
     enum Order implements StoredCode {
         @Code(1)
@@ -36,7 +45,10 @@ public record StatementRequest(
     }
 
     public Read<Verb.Asking<Wallets>> read(Request request) {
-        return place().then(place -> Read.good(ask(request, place)));
+        return place().then(place -> place.days().isEmpty()
+                ? Read.good(ask(request, place))
+                : WalletFields.withValueDates(
+                        request, new StripedStatement(AccountId.of(tenant, accountId), place, limit)));
     }
 
     /** A statement that began before its account was striped goes on in the home stripe. */
@@ -64,7 +76,25 @@ public record StatementRequest(
                             "cursor must be the next_cursor of a page of this account"));
         }
         return period.checked()
-                .then(valid -> Read.good(new StatementCursor(
-                        account, order == Order.DESC, valid.start(), valid.end(), 0, 0, 0, List.of())));
+                .then(valid -> days())
+                .then(days -> Read.good(new StatementCursor(
+                        account, order == Order.DESC, period.start(), period.end(), 0, 0, 0, List.of(), days)));
+    }
+
+    private Read<Optional<ValueDays>> days() {
+        if (firstValueDate.isEmpty() && lastValueDate.isEmpty()) {
+            return Read.good(Optional.empty());
+        }
+        if (period.fromNanos().isPresent() || period.toNanos().isPresent()) {
+            return Read.bad(
+                    FieldType.INVALID_FIELD,
+                    period.fromNanos().isPresent() ? "from" : "to",
+                    "from and to select by booking time: leave them or the value dates out");
+        }
+        long first = firstValueDate.map(LocalDate::toEpochDay).orElse(ValueDays.MIN);
+        long last = lastValueDate.map(LocalDate::toEpochDay).orElse(ValueDays.MAX);
+        return first <= last
+                ? Read.good(Optional.of(new ValueDays(first, last, order == Order.DESC ? last : first)))
+                : Read.bad(FieldType.INVALID_FIELD, "last_value_date", "last_value_date lies before first_value_date");
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * An event as the statement of an account shows it.
  *
- * @param version of the account after the event
+ * @param version of the account after the event; 0 if it is not known
  * @param logged the event with its log position and time
  * @param before the posted balance before it
  * @param after the posted balance after it

@@ -1,6 +1,8 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
+import io.windlass.features.wallet.history.ValueDateIndex.Shifts;
+import io.windlass.features.wallet.history.ValueTrail.DayPlace;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -32,8 +34,17 @@ record StripeEvents(
     /** Events that are read beside the rows of a page, since some of them move no money. */
     private static final int SPARE_EVENTS = 64;
 
-    /** An event; {@code endsPage} if its stripe has further events that were not read. */
-    record Row(Moment moment, List<StatementRow.Line> lines, boolean endsPage) {}
+    /**
+     * An event.
+     *
+     * @param endsPage whether its stripe has further events that were not read
+     * @param day its value date; 0 in a statement by booking time
+     */
+    record Row(
+            Moment moment,
+            List<StatementRow.Line> lines,
+            boolean endsPage,
+            @Since(5) long day) {}
 
     /**
      * The events of a stripe, and its balances at both ends of the statement and at the page's
@@ -59,8 +70,21 @@ record StripeEvents(
                                         place.versions().size()))
                 .<Finding<Wallets>>map(stripe -> lastVersion > stripe.standing().version()
                         ? new Finding.Found<>(Statement.AHEAD)
-                        : new Finding.Traced<>(log -> read(log, stripe).andThen(part -> Lookup.done(found, part))))
+                        : trace(state, now, stripe, part -> Lookup.done(found, part)))
                 .orElseGet(Lookup::done);
+    }
+
+    private Finding<Wallets> trace(
+            Wallets state, Moment now, WalletAccount stripe, Function<Part, Finding<Wallets>> done) {
+        if (place.days().isEmpty()) {
+            return new Finding.Traced<>(log -> read(log, stripe).andThen(done));
+        }
+        return state.part(ValueDateIndex.class)
+                .read(
+                        state,
+                        now,
+                        stripe,
+                        shifts -> log -> readByValueDate(log, stripe, shifts).andThen(done));
     }
 
     private Function<Wallets, Part> read(LoggedEvents<Wallets> log, WalletAccount stripe) {
@@ -75,8 +99,8 @@ record StripeEvents(
         long from = version(border);
         long to = version(place.descending() ? first : last);
         List<StatementRow> events = place.descending()
-                ? events(trail, Math.max(to, from - count), from)
-                : events(trail, from, Math.min(to, from + count));
+                ? trail.rows(Math.max(to, from - count), from)
+                : trail.rows(from, Math.min(to, from + count));
         Moment now = log.newest();
         return state -> {
             Currency currency = state.currency(stripe.profile().currency());
@@ -106,16 +130,43 @@ record StripeEvents(
         return place.descending() ? sequence - 1 : sequence;
     }
 
-    /** The events with versions above {@code low} and up to {@code high}, the newest first. */
-    private static List<StatementRow> events(AccountTrail trail, long low, long high) {
+    private Function<Wallets, Part> readByValueDate(LoggedEvents<Wallets> log, WalletAccount stripe, Shifts shifts) {
+        long version = lastVersion > 0 ? lastVersion : stripe.standing().version();
+        long end = new AccountTrail(log, stripe).version(version).sequence();
+        ValueTrail trail = new ValueTrail(log, stripe, shifts, end);
+        StatementCursor.ValueDays days = place.days().orElseThrow();
+        DayPlace first = DayPlace.endOf(days.first() - 1);
+        DayPlace last = DayPlace.endOf(days.last());
+        DayPlace border = new DayPlace(days.reached(), border(log));
+        DayPlace low = place.descending() ? first : border;
+        DayPlace high = place.descending() ? border : last;
         List<StatementRow> events = new ArrayList<>();
-        Optional<Stop> stop = high > low ? Optional.of(trail.version(high)) : Optional.empty();
-        while (version(stop) > low) {
-            Optional<Stop> earlier = stop.filter(one -> one.version() > 1).map(trail::before);
-            events.add(StatementRow.of(stop.orElseThrow(), earlier));
-            stop = earlier;
-        }
-        return events;
+        Optional<Moment> givenUp = trail.unshifted(low, high, place.descending(), limit + 1, events);
+        events.addAll(trail.shifted(low, high, place.descending(), limit + 1));
+        BigInteger opening = trail.balance(first);
+        BigInteger closing = trail.balance(last);
+        BigInteger balance = trail.balance(border);
+        Moment now = log.newest();
+        return state -> {
+            Currency currency = state.currency(stripe.profile().currency());
+            List<Row> rows = rows(events, false, currency, state, now);
+            givenUp.ifPresent(moment -> rows.add(new Row(moment, List.of(), true, ValueTrail.bookingDay(moment))));
+            return new Part(
+                    rows,
+                    currency,
+                    opening,
+                    closing,
+                    balance,
+                    stripe.profile().openedAtNanos(),
+                    now.timeNanos(),
+                    version);
+        };
+    }
+
+    private long day(LoggedEvents.Logged<Wallets> logged) {
+        return place.days().isEmpty()
+                ? 0
+                : ValueTrail.shiftedDay(logged).orElse(ValueTrail.bookingDay(logged.moment()));
     }
 
     private List<Row> rows(List<StatementRow> events, boolean hasMore, Currency currency, Wallets state, Moment now) {
@@ -124,14 +175,14 @@ record StripeEvents(
         int farthest = place.descending() ? events.size() - 1 : 0;
         List<List<StatementRow.Line>> linesOfEvents = RowNotFetchedException.readEach(
                 events,
-                event -> isHome || event.version() > 1 ? event.lines(account.text(), currency, state) : List.of());
+                event -> isHome || event.version() != 1 ? event.lines(account.text(), currency, state) : List.of());
         for (int i = 0; i < events.size(); i++) {
             StatementRow event = events.get(i);
             List<StatementRow.Line> lines = new ArrayList<>(linesOfEvents.get(i));
             if (place.descending()) {
                 Collections.reverse(lines);
             }
-            rows.add(new Row(event.logged().moment(), lines, hasMore && i == farthest));
+            rows.add(new Row(event.logged().moment(), lines, hasMore && i == farthest, day(event.logged())));
         }
         return rows;
     }

@@ -1,5 +1,7 @@
 package io.windlass.features.wallet.history;
 
+import io.windlass.base.wire.Timestamps;
+import io.windlass.features.wallet.history.StatementCursor.ValueDays;
 import io.windlass.features.wallet.history.StripeEvents.Row;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -10,15 +12,20 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
  * A page of the statement of a striped account: the events of all stripes merged by time, each with
- * the sum of all stripes after it. Used for one request.
+ * the sum of all stripes after it. A statement by value date, of any account, merges them by that date first.
+ * Used for one request.
  *
  * <p>Its {@link StatementCursor} names the last event that earlier pages have shown in full: {@code
  * until} is the time, {@code next} the partition and the sequence.
@@ -54,10 +61,11 @@ final class StripedStatement implements Plan<Wallets> {
                 place.versions().isEmpty() || partitions % place.versions().size() != 0
                         ? List.of(0L)
                         : place.versions();
-        return Plan.readEach(
-                        IntStream.range(0, partitions),
-                        index -> new StripeEvents(account, place, limit, last.get(index * last.size() / partitions)))
-                .map(this::answer);
+        Map<Integer, StripeEvents> reads = new HashMap<>();
+        for (int index = 0; index < partitions; index++) {
+            reads.put(index, new StripeEvents(account, place, limit, last.get(index * last.size() / partitions)));
+        }
+        return Plan.readEach(reads).map(parts -> answer(parts, partitions));
     }
 
     private void add(StripeEvents.Part part) {
@@ -70,31 +78,41 @@ final class StripedStatement implements Plan<Wallets> {
         rows.addAll(part.rows());
     }
 
-    private Answer answer(List<StripeEvents.Part> parts) {
-        parts.forEach(this::add);
+    private Answer answer(Map<Integer, StripeEvents.Part> parts, int partitions) {
+        parts.values().forEach(this::add);
+        // A stripe that opens later adds nothing at its first version.
         versions = place.versions().isEmpty()
-                ? parts.stream().map(StripeEvents.Part::version).toList()
+                ? IntStream.range(0, partitions)
+                        .mapToObj(index ->
+                                parts.containsKey(index) ? parts.get(index).version() : 1L)
+                        .toList()
                 : place.versions();
         if (openedNanos >= place.toNanos()) {
             return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
         }
         List<Document> page = new ArrayList<>();
         Optional<StatementCursor> next = merge(page);
-        Document first = balance(opening, Math.max(place.fromNanos(), openedNanos));
-        Document last = balance(closing, endNanos());
+        Document first = balance(
+                opening,
+                Math.max(place.fromNanos(), openedNanos),
+                days -> LocalDate.ofEpochDay(days.first()) + "T00:00:00.000000000Z");
+        Document last =
+                balance(closing, endNanos(), days -> LocalDate.ofEpochDay(days.last()) + "T23:59:59.999999999Z");
         return Answer.done(Statement.document(first, page, last, next));
     }
 
     /** Fills the page; returns where the next one begins. */
     private Optional<StatementCursor> merge(List<Document> page) {
-        rows.sort(Comparator.comparing(Row::moment, place.descending() ? ORDER.reversed() : ORDER));
+        Comparator<Row> order = Comparator.comparingLong(Row::day).thenComparing(Row::moment, ORDER);
+        rows.sort(place.descending() ? order.reversed() : order);
+        long day = place.days().map(ValueDays::reached).orElse(0L);
         long until = place.until();
         long position = place.next();
         int skipped = place.skipped();
         for (Row row : rows) {
             for (int i = 0; i < row.lines().size(); i++) {
                 if (page.size() == limit) {
-                    return Optional.of(cursor(until, position, i));
+                    return Optional.of(cursor(day, until, position, i));
                 }
                 BigInteger change = BigInteger.valueOf(row.lines().get(i).change());
                 BigInteger after = place.descending() ? balance : balance.add(change);
@@ -104,11 +122,12 @@ final class StripedStatement implements Plan<Wallets> {
                 }
             }
             skipped = 0;
+            day = row.day();
             until = row.moment().timeNanos();
             position = (long) row.moment().partition() << StripeEvents.SEQUENCE_BITS
                     | row.moment().sequence();
             if (row.endsPage()) {
-                return Optional.of(cursor(until, position, 0));
+                return Optional.of(cursor(day, until, position, 0));
             }
         }
         return Optional.empty();
@@ -119,12 +138,21 @@ final class StripedStatement implements Plan<Wallets> {
         return Math.min(place.toNanos(), newestNanos + 1);
     }
 
-    private StatementCursor cursor(long until, long position, int skipped) {
+    private StatementCursor cursor(long day, long until, long position, int skipped) {
         return new StatementCursor(
-                place.account(), place.descending(), place.fromNanos(), endNanos(), until, position, skipped, versions);
+                place.account(),
+                place.descending(),
+                place.fromNanos(),
+                endNanos(),
+                until,
+                position,
+                skipped,
+                versions,
+                place.days().map(days -> new ValueDays(days.first(), days.last(), day)));
     }
 
-    private Document balance(BigInteger posted, long atNanos) {
-        return new Statement.Boundary(currency.orElseThrow().format(posted), atNanos);
+    private Document balance(BigInteger posted, long atNanos, Function<ValueDays, String> byValueDate) {
+        String at = place.days().map(byValueDate).orElseGet(() -> Timestamps.format(atNanos));
+        return new Statement.Boundary(currency.orElseThrow().format(posted), at);
     }
 }

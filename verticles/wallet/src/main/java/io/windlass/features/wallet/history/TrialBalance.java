@@ -65,8 +65,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
             this(partition, sequence, new TreeMap<>());
         }
 
-        void addAccount(Currency currency, AccountKind kind, long posted) {
-            BigInteger sum = BigInteger.valueOf(posted);
+        void addAccount(Currency currency, AccountKind kind, BigInteger sum) {
             BigInteger customers = kind == AccountKind.CUSTOMER ? sum : BigInteger.ZERO;
             add(new Line(currency, sum, customers, BigInteger.ZERO, 1));
         }
@@ -132,7 +131,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
                 part.addAccount(
                         currencies.get(row.currency()),
                         row.kind(),
-                        row.standing().posted());
+                        BigInteger.valueOf(row.standing().posted()));
             }
         });
         cut.forEach(Transit.ROWS, row -> {

@@ -52,6 +52,11 @@ public interface Described {
     @Property(example = "2026-11-22T09:00:00Z")
     @interface AskedTime {}
 
+    /** The day at whose end a request wants the books. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Property(value = "Counts the movements whose value date is this day or an earlier one.", example = "2026-01-31")
+    @interface AskedDay {}
+
     /** The id of an account in a request. */
     @Retention(RetentionPolicy.RUNTIME)
     @Property(example = "alice", code = WalletFields.INVALID_ID, missingCode = FieldType.INVALID_FIELD, sought = true)

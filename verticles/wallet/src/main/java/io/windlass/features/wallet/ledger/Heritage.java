@@ -155,4 +155,10 @@ public final class Heritage {
                 .filter(fork -> fork.partitions() >> (fork.generation() - beginning(handle)) > partitions)
                 .isPresent();
     }
+
+    /** The last sequence before a stripe has begun anew; 0 for every other account. */
+    public long emptiedAfter(long handle, Moment now) {
+        int generation = beginning(handle);
+        return generation == 0 ? 0 : ancestry(now).ends().get(generation - 1);
+    }
 }

@@ -146,6 +146,12 @@ public record Note(
                 description, metadata, original, Optional.of(new Details(day, holdId(), reference())), marks, own);
     }
 
+    /** Returns a copy with the value date of a request, if that has one. */
+    public Note datedBy(Request request) {
+        Optional<LocalDate> day = request.find(WalletFields.VALUE_DATE);
+        return day.isEmpty() ? this : dated(day);
+    }
+
     /** Returns a copy with details, for money that the hold {@code holdId} pays. */
     public Note paidBy(String holdId) {
         return new Note(

@@ -29,6 +29,7 @@ import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,7 +81,7 @@ final class ReleasedEvents {
         }
         if (event.kind() == SourceStepped.Kind.DECIDED) {
             HearBranch tried = heard(group, OpenGroup.Kind.TRIED, event.verdict(), 0);
-            return new GroupHeard(tried, true, Share.of(group.legs(), Leg.HERE), postings);
+            return new GroupHeard(tried, true, dated(Share.of(group.legs(), Leg.HERE), group.first()), postings);
         }
         List<Mark> marks = event.marks();
         Moment begun = marks.get(0).in(event.link().here());
@@ -124,7 +125,14 @@ final class ReleasedEvents {
         return event.demand() == Demand.TRY
                 ? new BranchTried(
                         new TryBranch(arrival, id, transfer.tenant(), shares), failure(event.code()), postings)
-                : new BranchEnded(new EndBranch(arrival, id, transfer.tenant(), true), shares, postings);
+                : new BranchEnded(
+                        new EndBranch(arrival, id, transfer.tenant(), true), dated(shares, transfer), postings);
+    }
+
+    /** A share keeps no note without details, so it would lose a value date in the metadata. */
+    private static List<Share> dated(List<Share> shares, Transfer transfer) {
+        Optional<LocalDate> day = transfer.note().valueDate();
+        return day.isEmpty() ? shares : Share.noted(shares, transfer.note().dated(day));
     }
 
     /** A step has no number in a channel; its sequence stands for one. */
