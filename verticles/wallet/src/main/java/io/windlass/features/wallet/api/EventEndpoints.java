@@ -9,7 +9,7 @@ import io.windlass.features.wallet.history.EventSelection;
 import io.windlass.features.wallet.history.EventTypes;
 import io.windlass.features.wallet.history.JournalEntry;
 import io.windlass.features.wallet.history.PrefixSum;
-import io.windlass.features.wallet.history.SumRequest;
+import io.windlass.features.wallet.history.PrefixSum.SumRequest;
 import io.windlass.features.wallet.history.VolumeRequest;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Wallets;

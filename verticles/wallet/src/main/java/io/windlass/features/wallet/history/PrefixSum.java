@@ -8,11 +8,14 @@ import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.features.wallet.standing.Balances;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Since;
+import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -29,6 +32,15 @@ import java.util.stream.Collectors;
 public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implements Lookup<Wallets, PrefixSum.Part> {
     /** The accounts that one step adds. */
     private static final int ACCOUNTS_MAX = 500;
+
+    /** A request for the sums of the accounts with a prefix. */
+    public record SumRequest(
+            @Tenant int tenant, @Described.Prefix Optional<String> prefix, PastCut.CutParameters at) {
+        public Read<Plan<Wallets>> read(Request request) {
+            return at.read(request)
+                    .then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past).plan(request.writes(5))));
+        }
+    }
 
     /** The sums of one currency as clients see them. */
     public record CurrencySum(
