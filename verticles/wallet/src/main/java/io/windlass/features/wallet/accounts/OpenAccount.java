@@ -22,7 +22,8 @@ import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /**
- * Opens an account under an id of the client's choice.
+ * Opens an account under an id of the client's choice. An account that exists answers the request that opened it, and
+ * one that describes its present state.
  *
  * <pre>
  *   tenant u32 | account id text | body: currency u16 | kind u8 | limit u64 | metadata
@@ -63,7 +64,7 @@ public record OpenAccount(
         if (existing.isPresent()) {
             WalletAccount account = existing.get();
             Differences differs = differences(state, account);
-            return differs.isEmpty()
+            return differs.isEmpty() || account.profile().bodyHash() == bodyHash()
                     ? Outcome.answered(Answer.done(WalletDocuments.account(state, account, moment)))
                     : WalletCommand.refused(WalletRejection.ACCOUNT_EXISTS_DIFFERENT, differs::write);
         }

@@ -58,6 +58,14 @@ class StripeTest {
     }
 
     @Test
+    void theOpeningOfAStripedAccountCanBeRepeatedAfterAChangeAndASplit() {
+        wallet.act("bank", "metadata", "metadata", Map.of("team", "red"));
+        wallet.split();
+
+        has(wallet.open("bank", "external"), "DONE", "'team':'red'");
+    }
+
+    @Test
     void aChoiceOfStripesThatComesTooLateGetsTheAccountAsItIs() {
         wallet.open("old", "external", "striped", false);
 

@@ -30,10 +30,14 @@ class WalletAccountsTest {
     void openingAgainIsAnsweredByThePresentState() {
         openAlice("100.00");
         wallet.call("POST /v1/accounts/{account_id}/limit", "account_id", "alice", "overdraft_limit", "50.00");
-        assertEquals("account-exists-different {\"differs\":[\"overdraft_limit\"]}", openAlice("100.00"));
+        wallet.act("alice", "metadata", "metadata", Map.of("team", "blue"));
+        assertEquals(wallet.account("alice"), openAlice("100.00"));
+        wallet.act("alice", "metadata", "metadata", Map.of("team", "red"));
+        assertEquals("account-exists-different {\"differs\":[\"overdraft_limit\"]}", openAlice("70.00"));
         assertTrue(openAlice("50.00").startsWith("DONE"));
         wallet.call("POST /v1/accounts/{account_id}/close", "account_id", "alice");
         assertEquals("account-exists-different {\"differs\":[\"state\"]}", openAlice("50.00"));
+        assertEquals(wallet.account("alice"), openAlice("100.00"));
     }
 
     private String openAlice(String limit) {
