@@ -52,6 +52,7 @@ public final class BusinessEvents {
             case EventNames.TRANSFER_WITHDRAWN -> EventTypes.numbers("GroupWithdrawn", "HoldGroupWithdrawn");
             case EventNames.HOLD_PLACED ->
                 EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
+            case EventNames.HOLD_REJECTED -> EventTypes.numbers("HoldRefused", "HoldTried", "HoldAnswered");
             case EventNames.HOLD_CAPTURED -> EventTypes.numbers("HoldCaptured", "HoldGroupMoved", "PartEnded");
             case EventNames.HOLD_VOIDED -> EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
             case EventNames.ACCOUNT_LIMIT_CHANGED -> EventTypes.numbers("LimitSet");
@@ -89,9 +90,7 @@ public final class BusinessEvents {
             return all;
         }
         List<HoldDocument> holds = holds(event, moment, state);
-        holds.stream()
-                .filter(hold -> hold.status() == Hold.Status.HELD)
-                .forEach(hold -> all.add(hold(EventNames.HOLD_PLACED, hold)));
+        holds.stream().filter(hold -> hold.status() == Hold.Status.HELD).forEach(hold -> all.add(hold(hold)));
         for (Movement moved : movements) {
             all.add(transfer(
                     EventNames.TRANSFER_SUCCEEDED,
@@ -102,12 +101,9 @@ public final class BusinessEvents {
         }
         holds.stream()
                 .filter(hold -> hold.status() != Hold.Status.HELD && hold.status() != Hold.Status.CAPTURED)
-                .forEach(hold -> all.add(hold(
-                        hold.status() == Hold.Status.VOIDED ? EventNames.HOLD_VOIDED : EventNames.HOLD_EXPIRED, hold)));
+                .forEach(hold -> all.add(hold(hold)));
         // These come last, because released positions count the rows before them.
-        holds.stream()
-                .filter(hold -> hold.status() == Hold.Status.CAPTURED)
-                .forEach(hold -> all.add(hold(EventNames.HOLD_CAPTURED, hold)));
+        holds.stream().filter(hold -> hold.status() == Hold.Status.CAPTURED).forEach(hold -> all.add(hold(hold)));
         if (movements.isEmpty()) {
             Transaction.of(event, state, moment)
                     .filter(found -> found.failure().isPresent())
@@ -143,12 +139,12 @@ public final class BusinessEvents {
                 });
     }
 
-    /** The holds that an event has placed, as they began, and those that it has ended. */
+    /** The holds that an event has placed, as they began, and those that it has ended or refused. */
     private static List<HoldDocument> holds(Event<Wallets> event, Moment moment, Wallets state) {
         if (event instanceof HoldEvent hold) {
             return hold.document(state, moment) instanceof HoldDocument shown
                             && (hold.placing().isPresent()
-                                    ? shown.status() == Hold.Status.HELD
+                                    ? shown.status() != Hold.Status.PENDING
                                     : shown.status() != Hold.Status.HELD)
                     ? List.of(shown)
                     : List.of();
@@ -168,7 +164,14 @@ public final class BusinessEvents {
         return holds;
     }
 
-    private static BusinessEvent hold(String name, HoldDocument hold) {
+    private static BusinessEvent hold(HoldDocument hold) {
+        String name = switch (hold.status()) {
+            case CAPTURED -> EventNames.HOLD_CAPTURED;
+            case VOIDED -> EventNames.HOLD_VOIDED;
+            case EXPIRED -> EventNames.HOLD_EXPIRED;
+            case REJECTED -> EventNames.HOLD_REJECTED;
+            default -> EventNames.HOLD_PLACED;
+        };
         Hold.Terms terms = hold.hold().terms();
         return new BusinessEvent(name, terms.tenant(), List.of(terms.from(), terms.to()), hold);
     }

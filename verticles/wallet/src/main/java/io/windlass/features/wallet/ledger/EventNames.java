@@ -8,6 +8,7 @@ public final class EventNames {
     public static final String TRANSFER_REJECTED = "transfer.rejected";
     public static final String TRANSFER_WITHDRAWN = "transfer.withdrawn";
     public static final String HOLD_PLACED = "hold.placed";
+    public static final String HOLD_REJECTED = "hold.rejected";
     public static final String HOLD_CAPTURED = "hold.captured";
     public static final String HOLD_VOIDED = "hold.voided";
     public static final String HOLD_EXPIRED = "hold.expired";
@@ -22,6 +23,7 @@ public final class EventNames {
             TRANSFER_REJECTED,
             TRANSFER_WITHDRAWN,
             HOLD_PLACED,
+            HOLD_REJECTED,
             HOLD_CAPTURED,
             HOLD_VOIDED,
             HOLD_EXPIRED,

@@ -9,6 +9,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.record.NamedType;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class WalletFields {
     public static final Field<String> AMOUNT = Field.body("amount", Amounts.text(), "25.00");
     public static final Field<String> TRANSACTION_ID = id("t-1");
     public static final Field<String> DESCRIPTION =
-            Field.optional("description", FieldTypes.words(REASON_MAX), "rent of June");
+            Field.optional("description", new DescriptionType(), "rent of June");
     public static final Field<String> REFERENCE = Field.optional("reference", ID_TYPE, "order-17");
     public static final Field<LocalDate> VALUE_DATE = Field.optional("value_date", new DayType(), "2026-01-31");
     public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
@@ -102,6 +103,18 @@ public final class WalletFields {
         return request.writes(5)
                 ? Read.good(wanted)
                 : Read.bad(FieldType.INVALID_FIELD, VALUE_DATE.name(), FormatFeature.TOO_NEW.detail());
+    }
+
+    /** Takes null for no text, as many serializers write an unset member. */
+    private static final class DescriptionType extends NamedType<String> {
+        DescriptionType() {
+            super(FieldTypes.words(REASON_MAX));
+        }
+
+        @Override
+        public Read<String> read(String name, Object raw) {
+            return super.read(name, raw == NULL ? "" : raw);
+        }
     }
 
     private static final class DayType implements FieldType<LocalDate> {

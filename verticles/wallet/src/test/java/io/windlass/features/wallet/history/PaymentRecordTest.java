@@ -12,6 +12,7 @@ import io.windlass.features.wallet.ledger.ArchivalCommand;
 import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.Members;
+import io.windlass.kernel.field.FieldType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -175,6 +176,14 @@ class PaymentRecordTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aDescriptionOfNullIsNone() {
+        String first = wallet.transfer("t", BUYER, "bank", "1.00", "description", FieldType.NULL);
+
+        has(first, "SUCCEEDED");
+        assertEquals(first, wallet.transfer("t", BUYER, "bank", "1.00"));
     }
 
     private void beginIndex() {
