@@ -83,7 +83,13 @@ final class Door<S> {
         }
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
-        if (endpoint.verb() instanceof Verb.Submit<S> || call.endpoint().startsWith("POST /v1/accounts/")) {
+        if (call.is(Call.GROUP)) {
+            // The model has no shares and no references, for which format 5 first reads the captured holds.
+            request = ((ReadRequest) request).inFormat(4);
+        }
+        if (endpoint.verb() instanceof Verb.Submit<S>
+                || call.is(Call.GROUP)
+                || call.endpoint().startsWith("POST /v1/accounts/")) {
             Verb.Intent<S> intent = intent(endpoint.verb(), request, call).in(lives.size(), first);
             // A change of stripes waits for none, so that transfers race with it. Groups with hold
             // legs run without their plan, since the model knows no leg that funds another.
@@ -110,7 +116,7 @@ final class Door<S> {
         }
     }
 
-    /** The plan of a change of an account has one step, unless it has a precondition. */
+    /** The plan of a group or of a change of an account has one step, unless it has a precondition. */
     private Verb.Intent<S> intent(Verb<S> verb, Request request, Call call) {
         return verb instanceof Verb.Run<S> planned
                 ? Plans.intent(good(planned.reader().read(request), call).begin(lives.size()))

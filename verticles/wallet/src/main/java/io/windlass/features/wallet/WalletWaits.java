@@ -88,7 +88,7 @@ interface WalletWaits extends WaitingFeature<Wallets> {
         if (legs.isEmpty() || (failure.isEmpty() && !legs.get(0).note().is(Note.SWEEP))) {
             return Optional.empty();
         }
-        Transfer leg = legs.get(failure.map(FailedLeg::leg).orElse(0));
+        Transfer leg = ((Spending) command).spentBy(failure.map(FailedLeg::leg).orElse(0));
         Id128 payer = leg.from().name();
         // A sweep wants every further unit.
         Denial denial = failure.map(FailedLeg::denial).orElse(new Denial(WalletRejection.INSUFFICIENT_FUNDS, 0));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Splits, sweeps, refunds, texts and the powers of an operator, which are the same in any number of partitions. */
@@ -205,17 +206,78 @@ class MarketplaceTest {
                 "idempotency-mismatch");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aRefusalNamesTheLegOfTheRequest(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        Object free = leg("bank", "percent", "0");
+        Object price = leg(SELLER, "rest", true);
+        Object hold = leg(FEES, "op", "hold", "hold_id", "h", "amount", "1");
+        wallet.transfer("in-flight", BUYER, FEES, "1.00");
+
+        has(split("a", "50.00", free, free, price), "insufficient-funds", "'leg':2", "'requested':'50.00'");
+        has(split("b", "50.00", free, hold, price), "insufficient-funds", "'leg':2", "'requested':'50.00'");
+        has(split("c", "5.00", free, price, leg("nobody", "percent", "1")), "destination-not-found", "'leg':2");
+    }
+
     @Test
-    void aLegNeverTakesTheIndexOfAnotherThatMovesMoney() {
+    void format4RefusesToRenumberSeveralLegs() {
         wallet = new PartitionedWallet(1).funded();
+        wallet.useFormat(4);
         Object free = leg("bank", "percent", "0");
         Object price = leg(SELLER, "rest", true);
         Object postage = leg(FEES, "amount", "1.00");
-        has(
-                assertThrows(AssertionError.class, () -> split("g", "5.00", free, price, postage))
-                        .getMessage(),
-                "the share of leg 0 is nothing");
+
+        has(split("g", "5.00", free, price, postage), "invalid-field legs");
         has(split("g", "5.00", price, postage, free), "SUCCEEDED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, transfer", "4, transfer", "1, capture", "4, capture"})
+    void aGroupOfFormat4KeepsItsAnswerAndItsStoredIndexes(int partitions, String op) {
+        wallet = new PartitionedWallet(partitions).funded();
+        wallet.useFormat(4);
+        wallet.hold("h", BUYER, "", "5.00");
+        Object price = op.equals("transfer")
+                ? leg(SELLER, "rest", true)
+                : Map.of("op", op, "hold_id", "h", "from_account", BUYER, "to_account", SELLER, "rest", true);
+        Object[] legs = {leg(FEES, "percent", "10"), leg("bank", "percent", "0"), price};
+        String first = split("g", "5.00", legs);
+        wallet.useFormat(5);
+
+        assertEquals(first, split("g", "5.00", legs));
+        has(reverse("r", "leg", 1L), "SUCCEEDED");
+        posted("9.50", "10.00", "10.50");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aGroupThatCountedItsFeeAsAShareGetsItsFirstAnswer(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        Object fee = leg(FEES, "from_account", SELLER, "percent", "10");
+        // 0.4.0 stored these amounts for both retries below.
+        String first =
+                split("g", "4.00", leg(SELLER, "amount", "3.60"), leg(FEES, "from_account", SELLER, "amount", "0.40"));
+
+        assertEquals(first, split("g", "4.00", leg(SELLER, "rest", true), fee));
+        assertEquals(first, split("g", "4.00", leg(SELLER, "percent", "90"), fee));
+        has(split("g", "5.00", leg(SELLER, "rest", true), fee), "idempotency-mismatch");
+        has(split("new", "4.00", leg(SELLER, "percent", "90"), fee), "invalid-field legs");
+        posted("6.40", "13.20", "10.40");
+        has(reverse("r"), "SUCCEEDED");
+        posted("10.00", "10.00", "10.00");
+    }
+
+    @Test
+    void aFeeBeforeThePriceAndASecondPayerAreToldApart() {
+        wallet = new PartitionedWallet(1).funded();
+        Object price = leg(SELLER, "rest", true);
+        Object voucher = leg(SELLER, "from_account", "bank", "amount", "1.00");
+
+        has(split("g", "4.00", leg(FEES, "from_account", SELLER, "percent", "10"), voucher, price), "SUCCEEDED");
+        has(split("h", "4.00", price, leg(FEES, "from_account", SELLER, "percent", "101")), "invalid-field legs");
+        has(split("i", "4.00", voucher, leg(FEES, "from_account", SELLER, "rest", true)), "invalid-field legs");
+        posted("7.00", "13.60", "10.40");
     }
 
     @Test

@@ -51,6 +51,7 @@ public final class PartitionedWallet {
     private CalledGroup<Wallets> group;
     private int partitions;
     private int first = 1;
+    private int format = FormatFeature.NEWEST;
     private boolean writesDetails = true;
     private Optional<SharedTable> oldCatalog = Optional.empty();
 
@@ -77,6 +78,11 @@ public final class PartitionedWallet {
     public PartitionedWallet crossInRuns(boolean isNew) {
         group.partitions().forEach(run -> run.fallBack(!isNew));
         return this;
+    }
+
+    /** Sets the format that the edge sees in use. */
+    void useFormat(int inUse) {
+        format = inUse;
     }
 
     /** The id of the customer in a partition, from 1. */
@@ -194,7 +200,7 @@ public final class PartitionedWallet {
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
         Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
-        return Conformance.checked(found, serve(found, request));
+        return Conformance.checked(found, serve(found, ((ReadRequest) request).inFormat(format)));
     }
 
     private Answer serve(Endpoint<Wallets> found, Request request) {

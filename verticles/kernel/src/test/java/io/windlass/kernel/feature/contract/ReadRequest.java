@@ -17,6 +17,7 @@ public final class ReadRequest implements Request {
     private final SharedTable shared;
     private final Map<String, Object> values = new HashMap<>();
     private final Set<String> declared = new HashSet<>();
+    private int format = Integer.MAX_VALUE;
 
     private ReadRequest(int tenant, SharedTable shared) {
         this.tenant = tenant;
@@ -42,6 +43,17 @@ public final class ReadRequest implements Request {
             request.values.put(field.name(), ((Read.Good<?>) read).value());
         }
         return Read.good(request);
+    }
+
+    /** Makes it the request of a cluster that still writes {@code older}. */
+    public Request inFormat(int older) {
+        format = older;
+        return this;
+    }
+
+    @Override
+    public boolean writes(int wanted) {
+        return wanted <= format;
     }
 
     @Override

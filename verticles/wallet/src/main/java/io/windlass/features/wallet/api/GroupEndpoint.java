@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Metadata;
@@ -53,19 +54,19 @@ final class GroupEndpoint {
                     Split.CURRENCY,
                     WalletFields.VALUE_DATE),
             Optional.of(WalletFields.GROUP_ID),
-            new Verb.Submit<>(
+            new Verb.Run<>(
                     WalletResults.GROUP,
                     List.of(Answer.Success.DONE, Answer.Success.PENDING),
                     GroupEndpoint::readIfAllowed));
 
     private GroupEndpoint() {}
 
-    private static Read<Verb.Intent<Wallets>> readIfAllowed(Request request) {
+    private static Read<Plan<Wallets>> readIfAllowed(Request request) {
         Stream<String> accounts = request.get(LEGS).stream().flatMap(leg -> leg.names().stream());
         return DatingRights.checked(request, accounts, request).then(GroupEndpoint::read);
     }
 
-    private static Read<Verb.Intent<Wallets>> read(Request request) {
+    private static Read<Plan<Wallets>> read(Request request) {
         int bytes = request.get(LEGS).stream()
                 .flatMap(leg -> leg.remark().stream())
                 .mapToInt(Remark::bytes)
@@ -76,16 +77,16 @@ final class GroupEndpoint {
                     LEGS.name(),
                     "the descriptions and metadata of all legs hold at most 8 KiB");
         }
-        return Split.of(request, request.get(LEGS)).then(legs -> intent(request, legs));
+        return Read.good(new GroupDraft(request, request.get(LEGS)));
     }
 
-    private static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all) {
+    static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all) {
         CommandId id = CommandId.of(request.get(WalletFields.GROUP_ID));
         boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
         List<HoldLeg> legs = new ArrayList<>();
         long sum = 0;
         for (LegsType.Wanted wanted : all) {
-            Read<HoldLeg> read = leg(request, legs.size(), wanted);
+            Read<HoldLeg> read = leg(request, wanted);
             if (read instanceof Read.Bad<HoldLeg> bad) {
                 return new Read.Bad<>(bad.why());
             }
@@ -117,7 +118,7 @@ final class GroupEndpoint {
                 legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)
                         ? group.ofTransfers(legs.stream()
                                 .map(leg -> leg.transfer(id, request.tenant()).with(leg.note()))
-                                .toList())
+                                .toList(), place -> legs.get(place).index())
                         : group.ofHoldLegs(legs));
     }
 
@@ -128,14 +129,14 @@ final class GroupEndpoint {
                 : HoldEndpoints.route(request, leg.from().account(), leg.to().account());
     }
 
-    private static Read<HoldLeg> leg(Request request, int index, LegsType.Wanted wanted) {
+    private static Read<HoldLeg> leg(Request request, LegsType.Wanted wanted) {
         HoldLeg.Side from = new HoldLeg.Side(wanted.text(WalletFields.FROM), Leg.HERE);
         HoldLeg.Side to = new HoldLeg.Side(wanted.text(WalletFields.TO), Leg.HERE);
         if (from.equals(to)) {
             return Read.bad(Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
         }
         HoldLeg leg =
-                new HoldLeg(index, wanted.op(), from, to, 0, 0, terms(wanted)).with(Note.NONE.ofLeg(wanted.remark()));
+                new HoldLeg(wanted.index(), wanted.op(), from, to, 0, 0, terms(wanted)).with(Note.NONE.ofLeg(wanted.remark()));
         String amount = wanted.text(WalletFields.AMOUNT);
         String code = wanted.text(WalletFields.CURRENCY);
         if (code.isEmpty()) {

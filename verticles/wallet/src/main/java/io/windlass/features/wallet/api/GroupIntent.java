@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Places the legs of a group in their partitions; that of the first leg coordinates.
@@ -29,6 +30,11 @@ import java.util.function.Function;
  */
 record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean isAwaited) {
     Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers) {
+        return ofTransfers(transfers, place -> place);
+    }
+
+    /** {@code index} maps the place of a transfer in the list to that in the request. */
+    Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers, IntUnaryOperator index) {
         List<String> payers =
                 transfers.stream().map(leg -> leg.from().text()).distinct().toList();
         GuardedRequest request = new GuardedRequest(
@@ -36,7 +42,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
                 id,
                 payers,
                 Optional.of(transfers.get(0)),
-                intent(places -> new GroupTransfer(legs(transfers, places), waits(places), false)));
+                intent(places -> new GroupTransfer(legs(transfers, index, places), waits(places), false)));
         return request.spread(first -> partitions ->
                 new RemotePayers(transfers, routes, partitions).await().then(() -> request.begin(partitions, first)));
     }
@@ -95,19 +101,23 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
     private List<HoldLeg> placed(List<HoldLeg> legs, Verb.Places places) {
         List<HoldLeg> placed = new ArrayList<>();
         for (HoldLeg leg : legs) {
-            List<String> ids = routes.get(leg.index()).ids();
+            List<String> ids = routes.get(placed.size()).ids();
             placed.add(leg.in(places.of(ids.get(0)), places.of(ids.get(ids.size() - 1))));
         }
         return List.copyOf(placed);
     }
 
-    private List<Leg> legs(List<Transfer> transfers, Verb.Places places) {
+    private List<Leg> legs(List<Transfer> transfers, IntUnaryOperator index, Verb.Places places) {
         int here = places.of(routes.get(0).ids().get(0));
         Verb.Places others = name -> places.of(name) == here ? Leg.HERE : places.of(name);
         List<Leg> legs = new ArrayList<>();
         for (int i = 0; i < transfers.size(); i++) {
             List<String> ids = routes.get(i).ids();
-            legs.add(new Leg(transfers.get(i), others.of(ids.get(0)), others.of(ids.get(ids.size() - 1))));
+            legs.add(new Leg(
+                    transfers.get(i),
+                    others.of(ids.get(0)),
+                    others.of(ids.get(ids.size() - 1)),
+                    index.applyAsInt(i) - i));
         }
         return List.copyOf(legs);
     }

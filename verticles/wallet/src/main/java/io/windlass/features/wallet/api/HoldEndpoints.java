@@ -1,5 +1,6 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.features.wallet.holds.HoldLookup;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.HoldList;
 import io.windlass.features.wallet.holds.CaptureAcross;
@@ -175,54 +176,23 @@ final class HoldEndpoints {
         Verb.Inquiry<Wallets> inquiry(Catalog catalog) {
             return new Verb.Inquiry<>(
                     catalog.route(tenant, fromAccount),
-                    new HoldById(
-                            Hold.Id.of(tenant, fromAccount, CommandId.of(holdId)),
-                            catalog.affinity(tenant, fromAccount)));
+                    new HoldById(HoldLookup.of(catalog, new HoldCommand.Target(tenant, fromAccount, CommandId.of(holdId)))));
         }
     }
 
-    /** Asks for the state of a hold, however old. */
-    private record HoldById(Hold.Id id, Optional<Id128> affinity) implements Question<Wallets> {
+    private record HoldById(HoldLookup lookup) implements Question<Wallets> {
         @Override
         public void need(Wallets committed) {
-            committed.needId(id.account(), id.hold());
-            Holds.of(committed).needEnd(id);
+            lookup.need(committed);
         }
 
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now) {
-            if (affinity.filter(committed.prefixes::spreads).isPresent()) {
-                return new Finding.Found<>(SharedTable.STALE);
-            }
-            Optional<Hold> open = Holds.of(committed).find(id);
-            if (open.isPresent()) {
-                return new Finding.Found<>(
-                        Answer.done(HoldDocument.open(open.get(), Hold.Status.HELD, committed, now)));
-            }
-            Optional<HoldClaim> claim = Holds.of(committed).claimOf(id);
-            if (claim.isPresent()) {
-                Hold.Status status = claim.get().isNew() ? Hold.Status.PENDING : Hold.Status.HELD;
-                return new Finding.Found<>(
-                        Answer.done(HoldDocument.open(claim.get().hold(), status, committed, now)));
-            }
-            long begun = committed.begun(id.account(), id.hold());
-            if (begun != 0) {
-                return new Finding.Logged<>(begun, this::render);
-            }
-            Optional<DecidedId> last = Holds.of(committed).end(id).or(() -> committed.decided(id.account(), id.hold()));
-            return last.<Finding<Wallets>>map(event -> new Finding.Logged<>(event.sequence(), this::render))
-                    .orElseGet(() -> new Finding.Found<>(notFound()));
-        }
-
-        private Finding<Wallets> render(Wallets state, Event<Wallets> event, Moment moment) {
-            Optional<Document> document = event instanceof HoldEvent hold
-                    ? Optional.of(hold.document(state, moment))
-                    : LegsApplied.of(event).flatMap(legs -> legs.document(id, state, moment));
-            return new Finding.Found<>(document.<Answer>map(Answer::done).orElseGet(HoldById::notFound));
-        }
-
-        private static Answer notFound() {
-            return Answer.rejected(WalletRejection.HOLD_NOT_FOUND);
+            return lookup.find(
+                    committed,
+                    now,
+                    hold -> new Finding.Found<>(Answer.done(hold)),
+                    new Finding.Found<>(Answer.rejected(WalletRejection.HOLD_NOT_FOUND)));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.windlass.features.wallet.api;
 
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Remark;
@@ -30,7 +32,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             Stream.of(HoldLeg.Op.values()).collect(Collectors.toMap(op -> op, LegsType::fields));
 
     /** A requested leg whose fields have been validated individually. */
-    record Wanted(HoldLeg.Op op, Map<String, Object> values) implements NameHolder {
+    record Wanted(int index, HoldLeg.Op op, Map<String, Object> values) implements NameHolder {
         @Override
         public List<String> names() {
             return Stream.of(WalletFields.FROM, WalletFields.TO)
@@ -53,11 +55,19 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
             return (Boolean) values.getOrDefault(Split.REST.name(), false);
         }
 
-        Wanted withAmount(String amount, String currency) {
+        /** Whether its amount follows from that of the group. */
+        boolean isRelative() {
+            return isRest() || !text(Split.PERCENT).isEmpty();
+        }
+
+        <T> Wanted with(Field<T> field, T value) {
             Map<String, Object> all = new TreeMap<>(values);
-            all.put(WalletFields.AMOUNT.name(), amount);
-            all.put(WalletFields.CURRENCY.name(), currency);
-            return new Wanted(op, all);
+            all.put(field.name(), value);
+            return new Wanted(index, op, all);
+        }
+
+        HoldCommand.Target hold(int tenant) {
+            return new HoldCommand.Target(tenant, text(WalletFields.FROM), CommandId.of(text(WalletFields.LEG_HOLD)));
         }
 
         long seconds() {
@@ -112,7 +122,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         }
         List<Wanted> legs = new ArrayList<>();
         for (Object one : list) {
-            Read<Wanted> leg = leg(name, one);
+            Read<Wanted> leg = leg(name, legs.size(), one);
             if (leg instanceof Read.Bad<Wanted> bad) {
                 return new Read.Bad<>(bad.why().inItem(name, legs.size()));
             }
@@ -121,13 +131,13 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         return Read.good(legs);
     }
 
-    private static Read<Wanted> leg(String name, Object raw) {
+    private static Read<Wanted> leg(String name, int index, Object raw) {
         if (raw instanceof Map<?, ?> leg) {
             Object word = leg.containsKey(OP) ? leg.get(OP) : HoldLeg.Op.TRANSFER.word();
             for (HoldLeg.Op op : HoldLeg.Op.values()) {
                 if (op.word().equals(word)) {
                     return members("a leg with the op " + op.word(), FIELDS.get(op), leg)
-                            .then(values -> Split.checked(new Wanted(op, values)));
+                            .then(values -> Split.checked(new Wanted(index, op, values)));
                 }
             }
         }

@@ -12,11 +12,13 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Divides the amount of a group among its transfers and captures, by the largest remainder method. */
@@ -26,7 +28,24 @@ final class Split {
     static final Field<String> PERCENT = Field.optional("percent", Amounts.text(), "2.9");
     static final Field<Boolean> REST = Field.optional("rest", FieldTypes.flag(), "true");
 
-    private Split() {}
+    private final int tenant;
+    private final long total;
+    private final Currency money;
+    private final List<Wanted> legs;
+
+    /** The exact amount of each leg in minor units, and the rounded one. */
+    private final BigDecimal[] shares;
+
+    private final long[] units;
+
+    private Split(int tenant, long total, Currency money, List<Wanted> legs) {
+        this.tenant = tenant;
+        this.total = total;
+        this.money = money;
+        this.legs = legs;
+        this.shares = new BigDecimal[legs.size()];
+        this.units = new long[legs.size()];
+    }
 
     /** Whether such a leg moves money. */
     static boolean counts(HoldLeg.Op op) {
@@ -44,13 +63,14 @@ final class Split {
                 : Read.good(leg);
     }
 
-    /** The legs with their amounts, without those whose share is nothing. */
-    static Read<List<Wanted>> of(Request request, List<Wanted> legs) {
+    /**
+     * The legs with their amounts, without those that get nothing.
+     *
+     * @param passesOn matches the legs that are no shares of the total
+     */
+    static Read<List<Wanted>> of(Request request, List<Wanted> legs, Predicate<Wanted> passesOn) {
         if (request.find(TOTAL).isEmpty()) {
-            return request.find(CURRENCY).isPresent()
-                            || legs.stream()
-                                    .anyMatch(leg ->
-                                            leg.isRest() || !leg.text(PERCENT).isEmpty())
+            return request.find(CURRENCY).isPresent() || legs.stream().anyMatch(Wanted::isRelative)
                     ? invalid("amount", "percent, rest and currency need the amount of the group")
                     : Read.good(legs);
         }
@@ -67,64 +87,100 @@ final class Split {
         return Catalog.of(request)
                 .find(codes.get(0))
                 .map(money -> Amounts.positive("amount", request.find(TOTAL).orElseThrow(), money)
-                        .then(total -> divide(total, money, legs)))
+                        .then(total -> new Split(request.tenant(), total, money, legs).divide(passesOn)))
                 .orElseGet(() ->
                         Read.bad(Amounts.UNKNOWN_CURRENCY, "currency", codes.get(0) + " is not a known currency"));
     }
 
-    private static Read<List<Wanted>> divide(long total, Currency money, List<Wanted> legs) {
-        BigDecimal[] shares = new BigDecimal[legs.size()];
-        BigDecimal rest = BigDecimal.valueOf(total);
-        for (int i = 0; i < shares.length; i++) {
-            Wanted leg = legs.get(i);
-            if (!counts(leg.op()) || leg.isRest()) {
-                shares[i] = BigDecimal.ZERO;
-            } else if (!leg.text(PERCENT).isEmpty()) {
-                shares[i] = new BigDecimal(leg.text(PERCENT)).movePointLeft(2).multiply(BigDecimal.valueOf(total));
-            } else {
-                Read<Long> units = Amounts.positive("legs[" + i + "].amount", leg.text(WalletFields.AMOUNT), money);
-                if (units instanceof Read.Bad<Long> bad) {
-                    return new Read.Bad<>(bad.why());
-                }
-                shares[i] = BigDecimal.valueOf(((Read.Good<Long>) units).value());
+    private Read<List<Wanted>> divide(Predicate<Wanted> passesOn) {
+        List<Wanted> paying = new ArrayList<>();
+        Map<String, List<Wanted>> passedOn = new TreeMap<>();
+        for (Wanted leg : legs.stream().filter(one -> counts(one.op())).toList()) {
+            Read<BigDecimal> share = share(leg);
+            if (share instanceof Read.Bad<BigDecimal> bad) {
+                return new Read.Bad<>(bad.why());
             }
-            rest = rest.subtract(shares[i]);
+            shares[leg.index()] = ((Read.Good<BigDecimal>) share).value();
+            if (passesOn.test(leg)) {
+                passedOn.computeIfAbsent(leg.text(WalletFields.FROM), payer -> new ArrayList<>())
+                        .add(leg);
+            } else {
+                paying.add(leg);
+            }
         }
-        List<Wanted> takers = legs.stream().filter(Wanted::isRest).toList();
+        for (List<Wanted> ofPayer : passedOn.values()) {
+            if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(ofPayer).compareTo(BigDecimal.valueOf(total)) > 0) {
+                return invalid("legs", "a receiver passes on an amount or a percent, at most the amount of the group");
+            }
+            round(ofPayer);
+        }
+        BigDecimal rest = BigDecimal.valueOf(total).subtract(sum(paying));
+        List<Wanted> takers = paying.stream().filter(Wanted::isRest).toList();
         if (takers.size() > 1 || rest.signum() < 0 || (takers.isEmpty() && rest.signum() > 0)) {
-            return invalid("legs", "the legs must add up to the amount of the group; one of them may take the rest");
+            return invalid(
+                    "legs",
+                    "the legs must add up to the amount of the group; one of them may take the rest."
+                            + " Money that a receiver passes on does not count");
         }
-        if (!takers.isEmpty()) {
-            shares[legs.indexOf(takers.get(0))] = rest;
+        takers.forEach(leg -> shares[leg.index()] = rest);
+        round(paying);
+        return Read.good(divided());
+    }
+
+    private Read<BigDecimal> share(Wanted leg) {
+        if (leg.isRest()) {
+            return Read.good(BigDecimal.ZERO);
         }
-        long[] units = rounded(shares, total);
+        return leg.isRelative()
+                ? Read.good(new BigDecimal(leg.text(PERCENT)).movePointLeft(2).multiply(BigDecimal.valueOf(total)))
+                : Amounts.positive("legs[" + leg.index() + "].amount", leg.text(WalletFields.AMOUNT), money)
+                        .then(amount -> Read.good(BigDecimal.valueOf(amount)));
+    }
+
+    private BigDecimal sum(List<Wanted> some) {
+        return some.stream().map(leg -> shares[leg.index()]).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    /** Rounds down, then gives the units that the sum lacks to the largest fractions; of equal ones, to the earlier. */
+    private void round(List<Wanted> some) {
+        long missing = sum(some).setScale(0, RoundingMode.HALF_UP).longValue();
+        for (Wanted leg : some) {
+            units[leg.index()] = shares[leg.index()].longValue();
+            missing -= units[leg.index()];
+        }
+        some.stream()
+                .map(Wanted::index)
+                .sorted(Comparator.comparing(
+                        i -> shares[i].remainder(BigDecimal.ONE).negate()))
+                .limit(missing)
+                .forEach(i -> units[i]++);
+    }
+
+    private List<Wanted> divided() {
         List<Wanted> divided = new ArrayList<>();
-        for (int i = 0; i < units.length; i++) {
-            Wanted leg = legs.get(i);
-            if (units[i] > 0) {
-                divided.add(leg.withAmount(money.format(units[i]), money.code()));
+        for (Wanted leg : legs) {
+            if (units[leg.index()] > 0) {
+                divided.add(leg.with(WalletFields.AMOUNT, money.format(units[leg.index()]))
+                        .with(CURRENCY, money.code()));
             } else if (!counts(leg.op())) {
                 divided.add(leg);
             } else if (leg.isFinal()) {
-                return invalid("legs", "the share of a final capture is nothing: end the group with a larger one");
-            } else if (i + 2 < units.length && Arrays.stream(units).skip(i).anyMatch(share -> share > 0)) {
-                // A reversal that names one of the later legs would take the money of another.
-                return invalid("legs", "the share of leg " + i + " is nothing: put it last, or leave it out");
+                endHold(leg, divided);
             }
         }
-        return Read.good(divided);
+        return divided;
     }
 
-    /** Rounds down, then gives the missing units to the largest fractions; of equal ones, to the earlier. */
-    private static long[] rounded(BigDecimal[] shares, long total) {
-        long[] units = Stream.of(shares).mapToLong(BigDecimal::longValue).toArray();
-        IntStream.range(0, units.length)
-                .boxed()
-                .sorted(Comparator.comparing(
-                        i -> shares[i].remainder(BigDecimal.ONE).negate()))
-                .limit(total - Arrays.stream(units).sum())
-                .forEach(i -> units[i]++);
-        return units;
+    /** A final capture of nothing still ends its hold: the capture before it becomes final, or else it voids. */
+    private void endHold(Wanted empty, List<Wanted> divided) {
+        for (int i = divided.size() - 1; i >= 0; i--) {
+            Wanted earlier = divided.get(i);
+            if (earlier.op() == HoldLeg.Op.CAPTURE && earlier.hold(tenant).equals(empty.hold(tenant))) {
+                divided.set(i, earlier.with(WalletFields.FINAL, true));
+                return;
+            }
+        }
+        divided.add(new Wanted(empty.index(), HoldLeg.Op.VOID, empty.values()).with(WalletFields.TO, ""));
     }
 
     private static <T> Read<T> invalid(String field, String detail) {

@@ -128,8 +128,9 @@ public record InTransit(@Tenant int tenant) implements Survey<InTransit.Part> {
         for (HoldLeg leg : group.tenant() == tenant ? group.legs() : List.<HoldLeg>of()) {
             boolean isOutside = leg.isAcross() || leg.from().partition() != group.coordinator();
             boolean isKnown = leg.amount() > 0 && !leg.to().account().isEmpty();
-            if (leg.index() == 0 || (isOutside && isKnown)) {
-                Transfer shown = leg.index() == 0 ? open.first() : leg.transfer(group.id(), tenant);
+            boolean isFirst = leg.index() == group.legs().get(0).index();
+            if (isFirst || (isOutside && isKnown)) {
+                Transfer shown = isFirst ? open.first() : leg.transfer(group.id(), tenant);
                 rows.add(new Row(
                         shown,
                         open.first().from().text(),

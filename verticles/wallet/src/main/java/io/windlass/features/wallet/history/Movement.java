@@ -103,7 +103,9 @@ record Movement(Transfer transfer, int leg, Direction sides) {
         for (Leg leg : group.legs()) {
             Transfer moved = leg.transfer();
             legs.add(new Movement(
-                    moved.with(moved.note().within(group.first().note()).shown()), legs.size(), Direction.BOTH));
+                    moved.with(moved.note().within(group.first().note()).shown()),
+                    legs.size() + leg.skipped(),
+                    Direction.BOTH));
         }
         return legs;
     }

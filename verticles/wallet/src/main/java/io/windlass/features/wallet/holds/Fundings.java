@@ -74,7 +74,7 @@ public final class Fundings {
     private boolean isSpent(HoldLeg leg, HoldLeg.Funding credit) {
         return credit.to().partition() != leg.from().partition()
                 && legs.stream()
-                        .skip(leg.index() + 1L)
+                        .filter(later -> later.index() > leg.index())
                         .anyMatch(later -> later.amount() > 0 && later.from().equals(credit.to()));
     }
 

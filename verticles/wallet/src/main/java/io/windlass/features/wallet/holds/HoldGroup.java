@@ -235,6 +235,15 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         return legs.stream().map(leg -> leg.transfer(id, tenant)).toList();
     }
 
+    @Override
+    public Transfer spentBy(int index) {
+        return leg(index).transfer(id, tenant);
+    }
+
+    HoldLeg leg(int index) {
+        return legs.stream().filter(leg -> leg.index() == index).findFirst().orElseThrow();
+    }
+
     /** Whether another request is changing a hold of one of its legs. */
     public boolean needsBusyHold(Wallets state) {
         return legs.stream().anyMatch(leg -> Holds.of(state).isBusy(leg.holdKey(tenant)));

@@ -50,7 +50,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
             group.instance().write(out);
             out.number("leg", failure.leg());
         };
-        HoldLeg leg = group.legs().get(failure.leg());
+        HoldLeg leg = group.leg(failure.leg());
         return leg.amount() == 0
                 ? Answer.rejected(failure.denial().why(), new Refusal(instance, moment))
                 : Refusal.of(instance, leg.transfer(group.id(), group.tenant()), failure.denial(), state, moment);

@@ -22,7 +22,7 @@ import java.util.Optional;
  *  an account: text | partition u32
  * </pre>
  *
- * @param index its place in the group, from 0
+ * @param index its place in the request, from 0; a leg that got nothing leaves a gap
  * @param from the payer
  * @param to the receiver; without an account if the request names none
  * @param amount minor units; 0 for a void, and for a capture until its hold has been read
@@ -132,13 +132,13 @@ public record HoldLeg(
         return funding.filter(credit -> credit.to.partition == partition).isPresent();
     }
 
-    /** Returns a copy that equals every other spelling of the same request. */
+    /** Returns a copy that equals every other spelling of the same request, also that of format 4. */
     HoldLeg normalized() {
         String part = terms.part.isEmpty()
                 ? ""
                 : new BigDecimal(terms.part).stripTrailingZeros().toPlainString();
         Terms same = new Terms(terms.holdId, terms.seconds, part, terms.isFinal);
-        return new HoldLeg(index, op, from, to, amount, currency, same)
+        return new HoldLeg(0, op, from, to, amount, currency, same)
                 .in(Leg.HERE, Leg.HERE)
                 .with(Note.NONE.ofLeg(note.own()));
     }

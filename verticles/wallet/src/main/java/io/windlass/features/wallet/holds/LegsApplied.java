@@ -10,7 +10,6 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.features.wallet.tcc.Share;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Event;
@@ -132,7 +131,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
     }
 
     /** Renders the hold {@code id} as of this event; empty if the legs have not changed it. */
-    public Optional<Document> document(Hold.Id id, Wallets state, Moment moment) {
+    public Optional<HoldDocument> document(Hold.Id id, Wallets state, Moment moment) {
         return holds.stream()
                 .filter(change -> change.hold.id().equals(id))
                 .findFirst()

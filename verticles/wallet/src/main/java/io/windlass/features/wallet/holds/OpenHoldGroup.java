@@ -197,7 +197,7 @@ public record OpenHoldGroup(
         for (Owed owed : progress.owed.stream()
                 .sorted(Comparator.comparingInt(Owed::leg))
                 .toList()) {
-            HoldLeg leg = group.legs().get(owed.leg()).with(owed.amount(), owed.currency());
+            HoldLeg leg = group.leg(owed.leg()).with(owed.amount(), owed.currency());
             byPartition
                     .computeIfAbsent(leg.to().partition(), any -> new ArrayList<>())
                     .add(leg);

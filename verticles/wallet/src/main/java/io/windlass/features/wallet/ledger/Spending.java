@@ -13,4 +13,9 @@ public interface Spending {
                 .anyMatch(leg ->
                         leg.from().name().equals(account) || leg.to().name().equals(account));
     }
+
+    /** The one of them that has {@code index} in the request. */
+    default Transfer spentBy(int index) {
+        return spent().get(index);
+    }
 }

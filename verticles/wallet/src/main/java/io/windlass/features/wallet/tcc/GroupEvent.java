@@ -44,7 +44,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
     }
 
     private static Answer refusal(GroupTransfer group, FailedLeg failure, Wallets state, Moment moment) {
-        Transfer leg = group.legs().get(failure.leg()).transfer();
+        Transfer leg = group.spentBy(failure.leg());
         return group.isSingle()
                 ? Refusal.of(TRANSFERS, leg, failure.denial(), state, moment)
                 : Refusal.of(

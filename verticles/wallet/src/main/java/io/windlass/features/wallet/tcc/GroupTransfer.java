@@ -25,6 +25,7 @@ import io.windlass.kernel.table.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -211,6 +212,15 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     @Override
     public List<Transfer> spent() {
         return legs.stream().map(Leg::transfer).toList();
+    }
+
+    @Override
+    public Transfer spentBy(int index) {
+        return IntStream.range(0, legs.size())
+                .filter(i -> i + legs.get(i).skipped() == index)
+                .mapToObj(i -> legs.get(i).transfer())
+                .findFirst()
+                .orElseThrow();
     }
 
     private boolean reversesRest() {

@@ -71,10 +71,10 @@ public record Share(
                             .filter(original -> original.part().isPresent()))
                     .ofLeg(moved.note().own());
             if (leg.from() == partition) {
-                shares.add(given(i, moved, leg.to()).with(own));
+                shares.add(given(i + leg.skipped(), moved, leg.to()).with(own));
             }
             if (leg.to() == partition) {
-                shares.add(taken(i, moved, leg.from()).with(own));
+                shares.add(taken(i + leg.skipped(), moved, leg.from()).with(own));
             }
         }
         return noted(shares, legs.get(0).transfer().note());

@@ -1,0 +1,119 @@
+package io.windlass.features.wallet.api;
+
+import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.features.wallet.holds.HoldCommand;
+import io.windlass.features.wallet.holds.HoldLookup;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.api.LegsType.Wanted;
+/** Reads the holds that a group captures, divides its amount, and submits it. Used for one request. */
+final class GroupDraft implements Plan<Wallets> {
+    private final Request request;
+    private final List<Wanted> legs;
+
+    /** The accounts that the holds name, which a capture need not repeat. */
+    private final Map<Hold.Id, String> receivers = new HashMap<>();
+
+    GroupDraft(Request request, List<Wanted> legs) {
+        this.request = request;
+        this.legs = legs;
+    }
+
+    @Override
+    public Step<Wallets, Answer> begin(int partitions) {
+        List<HoldCommand.Target> captured = request.writes(5) ? captured() : List.of();
+        return HoldLookup.read(Catalog.of(request), captured).then(holds -> {
+            holds.forEach(found -> receivers.put(found.hold().id(), found.hold().terms().to()));
+            withOp(HoldLeg.Op.HOLD).forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
+            return submit(Split.of(request, legs, this::passesOn)).recover(why -> countEveryLeg(why, partitions));
+        });
+    }
+
+    /** The holds that the group captures and does not place itself. */
+    private List<HoldCommand.Target> captured() {
+        List<HoldCommand.Target> placed = withOp(HoldLeg.Op.HOLD).map(this::hold).toList();
+        return withOp(HoldLeg.Op.CAPTURE).map(this::hold).distinct().filter(one -> !placed.contains(one)).toList();
+    }
+
+    private Stream<Wanted> withOp(HoldLeg.Op op) {
+        return legs.stream().filter(leg -> leg.op() == op);
+    }
+
+    private HoldCommand.Target hold(Wanted leg) {
+        return leg.hold(request.tenant());
+    }
+
+    /** Whether the payer of a leg receives an earlier one, or the rest. */
+    private boolean passesOn(Wanted leg) {
+        return legs.stream()
+                .filter(other -> Split.counts(other.op()) && (other.index() < leg.index() || other.isRest()))
+                .anyMatch(other -> receiver(other).equals(leg.text(WalletFields.FROM)));
+    }
+
+    private String receiver(Wanted leg) {
+        String named = leg.text(WalletFields.TO);
+        return named.isEmpty() ? receivers.getOrDefault(hold(leg).key(), "") : named;
+    }
+
+    /**
+     * 0.4.0 counted every leg as a share. That division still finds the first answer of a retry, and admits a total of
+     * fixed amounts, which it cannot change.
+     */
+    private Step<Wallets, Answer> countEveryLeg(Answer why, int partitions) {
+        boolean mayDiffer = why instanceof Malformed
+                || (why instanceof Rejected no && no.rejection() == WalletRejection.IDEMPOTENCY_MISMATCH);
+        if (!mayDiffer
+                || !(Split.of(request, legs, leg -> false) instanceof Read.Good<List<Wanted>> counted)
+                || counted.equals(Split.of(request, legs, this::passesOn))) {
+            return Plan.refuse(why);
+        }
+        if (legs.stream().noneMatch(Wanted::isRelative)) {
+            return submit(counted);
+        }
+        var use = new RemotePayers.FindUse(
+                Wallets.name(request.tenant(), counted.value().get(0).text(WalletFields.FROM)),
+                CommandId.of(request.get(WalletFields.GROUP_ID)).value());
+        return Plan.readAll(partitions, use)
+                .then(uses -> uses.stream().anyMatch(sequence -> sequence != 0) ? submit(counted) : Plan.refuse(why));
+    }
+
+    private Step<Wallets, Answer> submit(Read<List<Wanted>> divided) {
+        Read<Verb.Intent<Wallets>> intent = divided.then(kept -> request.writes(5) ? Read.good(kept) : withoutGaps(kept))
+                .then(kept -> GroupEndpoint.intent(request, kept));
+        return intent instanceof Read.Bad<Verb.Intent<Wallets>> bad
+                ? Plan.refuse(bad.why())
+                : Plan.submit(((Read.Good<Verb.Intent<Wallets>>) intent).value());
+    }
+
+    /** Format 4 numbers the stored legs in a row. As in 0.4.0, only the last leg may move up. */
+    private Read<List<Wanted>> withoutGaps(List<Wanted> kept) {
+        List<Wanted> numbered = new ArrayList<>();
+        for (Wanted leg : kept) {
+            int index = numbered.size();
+            boolean isLastBehindOneGap = index + 2 == legs.size() && kept.stream().limit(index).allMatch(numbered::contains);
+            if (leg.index() != index && Split.counts(leg.op()) && !isLastBehindOneGap) {
+                return Read.bad(
+                        FieldType.INVALID_FIELD, "legs", "a leg gets nothing: put it last, or raise the format to 5");
+            }
+            numbered.add(new Wanted(index, leg.op(), leg.values()));
+        }
+        return Read.good(numbered);
+    }
+}
