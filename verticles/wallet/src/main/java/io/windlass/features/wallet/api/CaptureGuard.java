@@ -23,14 +23,13 @@ import java.util.Optional;
 
 /** Refuses a capture that a group of format 3 has made as a leg. No row records such a leg, so the log is read. */
 record CaptureGuard(Hold.Id hold, Id128 id) implements RowLookup<Wallets, Boolean> {
-    static Verb.Intent<Wallets> guarded(Request request, Verb.Intent<Wallets> intent) {
+    static Plan.Step<Wallets, Answer> submit(Request request, Verb.Intent<Wallets> intent, int partitions) {
         var capture = (HoldCommand.CaptureHold) intent.command();
-        Plan<Wallets> plan = partitions -> Plan.read(
+        return Plan.read(
                         intent.route().deciding(),
                         new CaptureGuard(capture.target().key(), capture.id().value()))
                 .then(mayRepeat -> mayRepeat ? compare(request, capture, partitions) : Plan.done(Plan.OK))
                 .then(() -> Plan.submit(intent));
-        return new Verb.Intent<>(intent.route(), intent.command(), intent.across(), Optional.of(first -> plan));
     }
 
     /** Whether the hold is partly captured, and the id is new to it but not to its payer. */

@@ -1,28 +1,31 @@
 package io.windlass.features.wallet.api;
 
-import java.util.stream.Stream;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import io.windlass.kernel.rule.CommandId;
+import io.windlass.features.wallet.api.LegsType.Wanted;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldCommand;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.holds.HoldLookup;
+import io.windlass.features.wallet.ledger.Catalog;
+import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.WalletRejection;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejected;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Plan;
-import io.windlass.features.wallet.holds.HoldCommand;
-import io.windlass.features.wallet.holds.HoldLookup;
-import io.windlass.features.wallet.holds.HoldLeg;
-import io.windlass.features.wallet.holds.Hold;
-import io.windlass.features.wallet.ledger.WalletRejection;
-import io.windlass.features.wallet.ledger.WalletFields;
-import io.windlass.features.wallet.ledger.Catalog;
-import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.api.LegsType.Wanted;
+import io.windlass.kernel.rule.CommandId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Reads the holds that a group captures, divides its amount, and submits it. Used for one request. */
 final class GroupDraft implements Plan<Wallets> {
     private final Request request;
@@ -30,6 +33,8 @@ final class GroupDraft implements Plan<Wallets> {
 
     /** The accounts that the holds name, which a capture need not repeat. */
     private final Map<Hold.Id, String> receivers = new HashMap<>();
+
+    private Optional<String> reference = Optional.empty();
 
     GroupDraft(Request request, List<Wanted> legs) {
         this.request = request;
@@ -40,16 +45,23 @@ final class GroupDraft implements Plan<Wallets> {
     public Step<Wallets, Answer> begin(int partitions) {
         List<HoldCommand.Target> captured = request.writes(5) ? captured() : List.of();
         return HoldLookup.read(Catalog.of(request), captured).then(holds -> {
-            holds.forEach(found -> receivers.put(found.hold().id(), found.hold().terms().to()));
+            holds.forEach(found ->
+                    receivers.put(found.hold().id(), found.hold().terms().to()));
             withOp(HoldLeg.Op.HOLD).forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
+            reference = request.find(WalletFields.REFERENCE).or(() -> HoldDocument.sharedReference(holds));
             return submit(Split.of(request, legs, this::passesOn)).recover(why -> countEveryLeg(why, partitions));
         });
     }
 
     /** The holds that the group captures and does not place itself. */
     private List<HoldCommand.Target> captured() {
-        List<HoldCommand.Target> placed = withOp(HoldLeg.Op.HOLD).map(this::hold).toList();
-        return withOp(HoldLeg.Op.CAPTURE).map(this::hold).distinct().filter(one -> !placed.contains(one)).toList();
+        List<HoldCommand.Target> placed =
+                withOp(HoldLeg.Op.HOLD).map(this::hold).toList();
+        return withOp(HoldLeg.Op.CAPTURE)
+                .map(this::hold)
+                .distinct()
+                .filter(one -> !placed.contains(one))
+                .toList();
     }
 
     private Stream<Wanted> withOp(HoldLeg.Op op) {
@@ -95,11 +107,19 @@ final class GroupDraft implements Plan<Wallets> {
     }
 
     private Step<Wallets, Answer> submit(Read<List<Wanted>> divided) {
-        Read<Verb.Intent<Wallets>> intent = divided.then(kept -> request.writes(5) ? Read.good(kept) : withoutGaps(kept))
-                .then(kept -> GroupEndpoint.intent(request, kept));
+        Read<Verb.Intent<Wallets>> intent = divided.then(
+                        kept -> request.writes(5) ? Read.good(referenced(kept)) : withoutGaps(kept))
+                .then(kept -> GroupEndpoint.intent(request, kept, reference));
         return intent instanceof Read.Bad<Verb.Intent<Wallets>> bad
                 ? Plan.refuse(bad.why())
                 : Plan.submit(((Read.Good<Verb.Intent<Wallets>>) intent).value());
+    }
+
+    /** The holds that a group places keep its reference. */
+    private List<Wanted> referenced(List<Wanted> kept) {
+        return kept.stream()
+                .map(leg -> leg.op() == HoldLeg.Op.HOLD ? leg.with(WalletFields.REFERENCE, reference.orElse("")) : leg)
+                .toList();
     }
 
     /** Format 4 numbers the stored legs in a row. As in 0.4.0, only the last leg may move up. */
@@ -107,7 +127,8 @@ final class GroupDraft implements Plan<Wallets> {
         List<Wanted> numbered = new ArrayList<>();
         for (Wanted leg : kept) {
             int index = numbered.size();
-            boolean isLastBehindOneGap = index + 2 == legs.size() && kept.stream().limit(index).allMatch(numbered::contains);
+            boolean isLastBehindOneGap =
+                    index + 2 == legs.size() && kept.stream().limit(index).allMatch(numbered::contains);
             if (leg.index() != index && Split.counts(leg.op()) && !isLastBehindOneGap) {
                 return Read.bad(
                         FieldType.INVALID_FIELD, "legs", "a leg gets nothing: put it last, or raise the format to 5");

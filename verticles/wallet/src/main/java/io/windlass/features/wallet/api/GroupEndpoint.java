@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.kernel.endpoint.Plan;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Metadata;
@@ -14,6 +13,7 @@ import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.tcc.Leg;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -80,7 +80,7 @@ final class GroupEndpoint {
         return Read.good(new GroupDraft(request, request.get(LEGS)));
     }
 
-    static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all) {
+    static Read<Verb.Intent<Wallets>> intent(Request request, List<LegsType.Wanted> all, Optional<String> reference) {
         CommandId id = CommandId.of(request.get(WalletFields.GROUP_ID));
         boolean isAwaited = !request.find(WalletFields.WAIT).equals(Optional.of("decided"));
         List<HoldLeg> legs = new ArrayList<>();
@@ -109,16 +109,19 @@ final class GroupEndpoint {
                 0,
                 legs.get(0)
                         .with(Note.of(request)
-                                .referenced(request)
+                                .referenced(reference)
                                 .datedBy(request)
                                 .ofLeg(all.get(0).remark())));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(
                 legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)
-                        ? group.ofTransfers(legs.stream()
-                                .map(leg -> leg.transfer(id, request.tenant()).with(leg.note()))
-                                .toList(), place -> legs.get(place).index())
+                        ? group.ofTransfers(
+                                legs.stream()
+                                        .map(leg -> leg.transfer(id, request.tenant())
+                                                .with(leg.note()))
+                                        .toList(),
+                                place -> legs.get(place).index())
                         : group.ofHoldLegs(legs));
     }
 
@@ -135,8 +138,8 @@ final class GroupEndpoint {
         if (from.equals(to)) {
             return Read.bad(Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
         }
-        HoldLeg leg =
-                new HoldLeg(wanted.index(), wanted.op(), from, to, 0, 0, terms(wanted)).with(Note.NONE.ofLeg(wanted.remark()));
+        HoldLeg leg = new HoldLeg(wanted.index(), wanted.op(), from, to, 0, 0, terms(wanted))
+                .with(Note.NONE.ofLeg(wanted.remark()));
         String amount = wanted.text(WalletFields.AMOUNT);
         String code = wanted.text(WalletFields.CURRENCY);
         if (code.isEmpty()) {

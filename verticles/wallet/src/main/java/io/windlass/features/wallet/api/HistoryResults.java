@@ -70,8 +70,13 @@ final class HistoryResults {
                             .sometimes()),
             "application/x-ndjson");
 
-    static final Result TRANSFERS =
-            Result.of(Member.of("transfers", Shapes.list(WalletResults.MOVEMENT)), CUT, NEXT_CUTS);
+    static final Result TRANSFERS = Result.of(
+            Member.of("transfers", Shapes.list(WalletResults.MOVEMENT)),
+            Member.of("holds", Shapes.list(WalletResults.HOLD_FOUND))
+                    .described("The holds of the reference, as they are now.")
+                    .sometimes(),
+            CUT,
+            NEXT_CUTS);
 
     static final Result JOURNAL = new Result(
             List.of(

@@ -1,17 +1,11 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.features.wallet.holds.HoldLookup;
-import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.HoldList;
 import io.windlass.features.wallet.holds.CaptureAcross;
-import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldAcross;
-import io.windlass.features.wallet.holds.HoldClaim;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldDocument;
-import io.windlass.features.wallet.holds.HoldEvent;
-import io.windlass.features.wallet.holds.Holds;
-import io.windlass.features.wallet.holds.LegsApplied;
+import io.windlass.features.wallet.holds.HoldLookup;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
@@ -20,21 +14,19 @@ import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.CommandId;
-import io.windlass.kernel.rule.DecidedId;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +53,8 @@ final class HoldEndpoints {
                             WalletFields.NEW_HOLD,
                             WalletFields.EXPIRES_IN,
                             WalletFields.DESCRIPTION,
-                            WalletFields.METADATA),
+                            WalletFields.METADATA,
+                            WalletFields.REFERENCE),
                     new Verb.Submit<>(
                             WalletResults.HOLD,
                             List.of(Answer.Success.CREATED, Answer.Success.PENDING),
@@ -117,28 +110,42 @@ final class HoldEndpoints {
         long seconds = request.find(WalletFields.EXPIRES_IN).orElse(USUAL_SECONDS);
         return TransferEndpoints.transfer(request, WalletFields.NEW_HOLD, from, to)
                 .then(order -> {
-                    Note note = Note.of(request);
+                    Note note = Note.of(request).referenced(request);
                     PlaceHold hold = new PlaceHold(note.hasText() ? order.with(note) : order, seconds);
+                    if (note.reference().isPresent() && !request.writes(5)) {
+                        Plan<Wallets> refusal = partitions -> Plan.refuse(FormatFeature.TOO_NEW);
+                        return Read.good(new Verb.Intent<>(
+                                route(request, from, ""), hold, Optional.empty(), Optional.of(first -> refusal)));
+                    }
                     return Read.good(new Verb.Intent<>(
                             route(request, from, to), hold, partition -> new HoldAcross(hold, partition, true)));
                 });
     }
 
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
+        Note note = Note.of(request).referenced(request);
+        Verb.Intent<Wallets> plain = capture(request, note);
+        boolean inherits = note.reference().isEmpty() && request.writes(5);
+        Plan<Wallets> plan =
+                partitions -> HoldLookup.read(Catalog.of(request), inherits ? List.of(target(request)) : List.of())
+                        .map(holds -> capture(request, note.referenced(HoldDocument.sharedReference(holds))))
+                        .then(intent -> CaptureGuard.submit(request, intent, partitions));
+        return Read.good(new Verb.Intent<>(plain.route(), plain.command(), plain.across(), Optional.of(first -> plan)));
+    }
+
+    private static Verb.Intent<Wallets> capture(Request request, Note note) {
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
         Route route = route(request, target.from(), to);
-        return Read.good(CaptureGuard.guarded(
-                request, new Verb.Intent<>(route, capture(request, target, to, false), Optional.of(places -> {
-                    int payer = places.of(route.ids().get(0));
-                    int receiver = places.of(Catalog.of(request).routed(request.tenant(), to));
-                    return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
-                }))));
+        return new Verb.Intent<>(route, capture(request, target, to, note, false), Optional.of(places -> {
+            int payer = places.of(route.ids().get(0));
+            int receiver = places.of(Catalog.of(request).routed(request.tenant(), to));
+            return new CaptureAcross(capture(request, target, to, note, payer != receiver), payer, receiver);
+        }));
     }
 
     private static HoldCommand.CaptureHold capture(
-            Request request, HoldCommand.Target target, String to, boolean isAcross) {
-        Note note = Note.of(request).referenced(request);
+            Request request, HoldCommand.Target target, String to, Note note, boolean isAcross) {
         return new HoldCommand.CaptureHold(
                 target,
                 CommandId.of(request.get(WalletFields.HOLD_STEP)),
@@ -176,7 +183,8 @@ final class HoldEndpoints {
         Verb.Inquiry<Wallets> inquiry(Catalog catalog) {
             return new Verb.Inquiry<>(
                     catalog.route(tenant, fromAccount),
-                    new HoldById(HoldLookup.of(catalog, new HoldCommand.Target(tenant, fromAccount, CommandId.of(holdId)))));
+                    new HoldById(
+                            HoldLookup.of(catalog, new HoldCommand.Target(tenant, fromAccount, CommandId.of(holdId)))));
         }
     }
 

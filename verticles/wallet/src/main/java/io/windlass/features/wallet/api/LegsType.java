@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.api;
 
-import io.windlass.kernel.rule.CommandId;
 import io.windlass.features.wallet.holds.HoldCommand;
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Metadata;
@@ -14,6 +13,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.rule.CommandId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +47,10 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         }
 
         Optional<Remark> remark() {
-            return Remark.of(text(WalletFields.DESCRIPTION), (Metadata)
-                    values.getOrDefault(WalletFields.METADATA.name(), Metadata.NONE));
+            return Remark.of(
+                    text(WalletFields.DESCRIPTION),
+                    (Metadata) values.getOrDefault(WalletFields.METADATA.name(), Metadata.NONE),
+                    Optional.of(text(WalletFields.REFERENCE)).filter(text -> !text.isEmpty()));
         }
 
         boolean isRest() {

@@ -239,7 +239,10 @@ final class ReversalDraft {
     }
 
     private Transfer back(Transfer transfer, long units, Note note) {
-        return new Transfer(id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
+        boolean isFirstLeg = note.hasDetails() || note.hasText();
+        Optional<String> reference = transfer.note().reference().filter(any -> isFirstLeg && request.writes(5));
+        return new Transfer(
+                id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note.referenced(reference));
     }
 
     private static Step<Wallets, Answer> invalid(Field<?> field, String detail) {

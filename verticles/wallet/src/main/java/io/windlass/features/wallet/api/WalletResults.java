@@ -62,7 +62,7 @@ final class WalletResults {
                     CODE,
                     LEG),
             NOTE,
-            List.of(REFUSAL, POSITION, TIME));
+            List.of(REFUSAL, POSITION, TIME, amount("reversed", "0.00").sometimes()));
 
     static final Result TRANSFER_FOUND = joined(
             List.of(

@@ -6,6 +6,7 @@ import io.windlass.features.wallet.history.EventScan.Placed;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.lineage.Lineage;
@@ -78,6 +79,10 @@ public final class EventPage implements Plan<Wallets> {
     public interface Form {
         /** The name of the response field that holds the rows. */
         String list();
+
+        default void write(List<Document> rows, DocumentWriter out) {
+            out.list(list(), rows);
+        }
 
         /** Selects the events that changed this account; empty for all. */
         default Optional<String> accountId() {
@@ -225,7 +230,7 @@ public final class EventPage implements Plan<Wallets> {
         Optional<String> next =
                 hasMore(cut, end) ? Optional.of(new EventCursor(cut, Optional.of(end)).text()) : Optional.empty();
         return out -> {
-            out.list(form.list(), rows);
+            form.write(rows, out);
             out.text("cut", cut.text());
             Pages.write(out, next);
         };

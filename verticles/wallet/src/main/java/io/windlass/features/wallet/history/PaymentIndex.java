@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the payments of each reference, and of each id that the ids of the accounts do not lead to: a payment of an
- * unknown payer, and a capture for which no claim is left. It also lists the refusals of a payer whose prefix may
+ * Lists the payments and holds of each reference, and the payments that the ids of the accounts do not lead to: one of
+ * an unknown payer, and a capture for which no claim is left. It also lists the refusals of a payer whose prefix may
  * yet spread. Other payments cost nothing here.
  */
 public final class PaymentIndex {
@@ -64,7 +64,7 @@ public final class PaymentIndex {
         }
         if ((request instanceof HoldAcross across ? across.hold() : request) instanceof PlaceHold hold) {
             Transfer order = hold.order();
-            return new Payment(order.tenant(), order.from().name(), order.id().value(), Note.NONE)
+            return new Payment(order.tenant(), order.from().name(), order.id().value(), order.note())
                     .list(false, mayMove(order, state), logged, state);
         }
         return firstLeg(request)

@@ -1,9 +1,14 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.HoldCommand;
+import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.HoldGroupEvent;
+import io.windlass.features.wallet.holds.HoldLeg;
+import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
+import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.GroupEvent;
@@ -48,8 +53,8 @@ record PaymentLookup(
 
     private static final int SCAN_BATCH = 256;
 
-    /** A payment, and the event that gives it its place in the pages. */
-    record Hit(Moment place, Transaction payment) {}
+    /** A payment, the event that gives it its place in the pages, and the holds that it has placed. */
+    record Hit(Moment place, Transaction payment, @Since(5) List<HoldCommand.Target> holds) {}
 
     /** See {@link EventScan.Part}. */
     record Part(int partition, List<Hit> hits, long next, long end, List<Long> ends) {}
@@ -177,7 +182,8 @@ record PaymentLookup(
                     LoggedEvents.Logged<Wallets> logged = events.get(at);
                     payment(logged, state)
                             .filter(any -> !isListedAgain(at, logged, state))
-                            .ifPresent(payment -> hits.putIfAbsent(logged.moment(), new Hit(at, payment)));
+                            .ifPresent(payment -> hits.putIfAbsent(
+                                    logged.moment(), new Hit(at, payment, holds(logged.event(), payment))));
                     Optional<IdClaim> claim = capture(logged.event(), state);
                     claim.ifPresent(one -> add(at.sequence(), state.lookUp(one.owner(), one.id())));
                     return found.get(at.sequence()) != logged.moment().sequence();
@@ -231,10 +237,34 @@ record PaymentLookup(
                         .anyMatch(scope -> state.handleOf(scope.of(claim.scope())) != 0));
     }
 
+    private List<HoldCommand.Target> holds(Event<Wallets> event, Transaction payment) {
+        if (event instanceof HoldGroupEvent placed && payment.hasMoved()) {
+            return placed.group().legs().stream()
+                    .filter(leg -> leg.op() == HoldLeg.Op.HOLD)
+                    .map(leg -> new HoldCommand.Target(
+                            tenant, leg.from().account(), leg.terms().holdId()))
+                    .toList();
+        }
+        return referencedHold(event)
+                .map(order -> new HoldCommand.Target(tenant, order.from().text(), order.id()))
+                .stream()
+                .toList();
+    }
+
+    private Optional<Transfer> referencedHold(Event<Wallets> event) {
+        return event instanceof HoldEvent hold && reference.isPresent()
+                ? hold.placing()
+                        .map(PlaceHold::order)
+                        .filter(order -> order.note().reference().equals(reference))
+                : Optional.empty();
+    }
+
     private Optional<Transaction> payment(LoggedEvents.Logged<Wallets> logged, Wallets state) {
         Optional<Transaction> payment = logged.event() instanceof TransferEvent single && !single.isGroup()
                 ? Optional.of(Transaction.ofTransfer(single, state, logged.moment()))
-                : Transaction.of(logged.event(), state, logged.moment());
+                : Transaction.of(logged.event(), state, logged.moment())
+                        .or(() -> referencedHold(logged.event())
+                                .map(order -> Transaction.ofHold(order, state, logged.moment())));
         // The id of a hold leads to the group that has placed it, which has another id.
         return payment.filter(one -> search.transactionId()
                 .map(one.head().transfer().id().value()::equals)

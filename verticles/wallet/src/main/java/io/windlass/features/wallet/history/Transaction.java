@@ -132,6 +132,13 @@ public record Transaction(
                 .toBytes());
     }
 
+    /** The row with the reversals of a leg. A single transfer has it under its own id. */
+    Reversal.Id reversalsOf(Part part) {
+        return !isGroup && scope.equals(head.transfer.from().name())
+                ? new Reversal.Id(scope, head.transfer.id().value())
+                : Reversal.Id.of(key(part));
+    }
+
     /** The leg that was refused, or the first one if that has no amount of its own. */
     Part failed() {
         int leg = failure.orElseThrow().leg();
@@ -198,6 +205,12 @@ public record Transaction(
                 ? found.with(List.of(new Part(
                         transfer, 0, found.head.money, state.reversals().of(transfer))))
                 : found;
+    }
+
+    /** The placing of a hold, which has no legs since it moves no money. */
+    static Transaction ofHold(Transfer order, Wallets state, Moment moment) {
+        return single(order.from().name(), order, Optional.empty(), false, state, moment)
+                .with(List.of());
     }
 
     /** The transaction that an event begins or ends; empty for a transfer that was not refused. */

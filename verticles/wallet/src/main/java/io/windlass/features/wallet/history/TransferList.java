@@ -1,11 +1,16 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.wallet.holds.Hold;
+import io.windlass.features.wallet.holds.HoldDocument;
+import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldTypes;
@@ -14,6 +19,7 @@ import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.CommandId;
@@ -65,7 +71,10 @@ public final class TransferList {
         boolean isKeyed = id.isPresent() || reference.isPresent();
         EventSelection wanted = new EventSelection(Set.of(), names(asked.status, account.isPresent() && !isKeyed));
         Transfers form = new Transfers(
-                wanted, account, new EventPage.Search(asked.period.start(), asked.period.end(), id, ROUNDS_MAX));
+                wanted,
+                account,
+                new EventPage.Search(asked.period.start(), asked.period.end(), id, ROUNDS_MAX),
+                reference.isPresent() && request.writes(5));
         int tenant = asked.tenant;
         int limit = asked.limit;
         EventCursor first = new EventCursor(EventCut.BEGINNING, Optional.empty()).unless(asked.cursor);
@@ -75,23 +84,25 @@ public final class TransferList {
         boolean readsAncestors = reference.isEmpty() && request.writes(5);
         EventPage.PartReader reader = (place, partitions) -> Plan.readAll(
                         partitions, new PaymentLookup(tenant, reference, form.search, place, limit, readsAncestors))
-                .then(parts -> rows(parts, form, place, tenant));
+                .then(parts -> rows(parts, form, place, request));
         return new EventPage(tenant, first, limit, form, reader);
     }
 
     private static Plan.Step<Wallets, List<EventScan.Part>> rows(
-            List<PaymentLookup.Part> parts, Transfers form, EventCursor place, int tenant) {
+            List<PaymentLookup.Part> parts, Transfers form, EventCursor place, Request request) {
         // Several descendants of a partition may find the same payment.
         Set<Moment> places = new HashSet<>();
         return Plan.each(
                 parts,
-                part -> withLegs(part, parts.get(0).partition()).map(hits -> {
-                    List<EventScan.Placed> rows = new ArrayList<>();
-                    hits.stream()
-                            .filter(hit -> places.add(hit.place()))
-                            .forEach(hit -> rows.addAll(EventScan.Placed.of(form.rowsOf(hit), place, tenant)));
-                    return new EventScan.Part(part.partition(), rows, part.next(), part.end(), part.ends());
-                }));
+                part -> withLegs(part, parts.get(0).partition())
+                        .then(hits -> form.story(hits, request, parts.size()).map(story -> {
+                            List<EventScan.Placed> rows = new ArrayList<>();
+                            hits.stream()
+                                    .filter(hit -> places.add(hit.place()))
+                                    .forEach(hit -> rows.addAll(
+                                            EventScan.Placed.of(form.rowsOf(hit, story), place, request.tenant())));
+                            return new EventScan.Part(part.partition(), rows, part.next(), part.end(), part.ends());
+                        })));
     }
 
     private static Plan.Step<Wallets, List<PaymentLookup.Hit>> withLegs(PaymentLookup.Part part, int first) {
@@ -102,12 +113,15 @@ public final class TransferList {
         return Plan.each(
                         spread,
                         hit -> TransferSearch.readLegs(hit.payment(), first)
-                                .map(whole -> hits.add(new PaymentLookup.Hit(hit.place(), whole))))
+                                .map(whole -> hits.add(new PaymentLookup.Hit(hit.place(), whole, hit.holds()))))
                 .map(added -> hits);
     }
 
-    private record Transfers(EventSelection wanted, Optional<String> account, EventPage.Search search)
-            implements EventPage.Form {
+    private record Transfers(
+            EventSelection wanted,
+            Optional<String> account,
+            EventPage.Search search,
+            @Since(5) boolean tellsStory) implements EventPage.Form {
         @Override
         public String list() {
             return "transfers";
@@ -126,20 +140,52 @@ public final class TransferList {
         @Override
         public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
             return wanted.business(event, account, state).stream()
-                    .map(one -> row(one, event.moment(), event.moment()))
+                    .map(one -> row(one, event.moment(), event.moment(), Optional.empty()))
                     .toList();
         }
 
-        List<EventRow> rowsOf(PaymentLookup.Hit hit) {
+        @Override
+        public void write(List<Document> rows, DocumentWriter out) {
+            out.list(
+                    list(),
+                    rows.stream().filter(row -> !(row instanceof HoldDocument)).toList());
+            if (tellsStory) {
+                out.list(
+                        "holds",
+                        rows.stream().filter(HoldDocument.class::isInstance).toList());
+            }
+        }
+
+        Plan.Step<Wallets, OrderStory> story(List<PaymentLookup.Hit> hits, Request request, int partitions) {
+            return tellsStory ? OrderStory.read(hits, Catalog.of(request), partitions) : Plan.done(OrderStory.NONE);
+        }
+
+        /** Holds come last, because released cursors count the rows before them. */
+        List<EventRow> rowsOf(PaymentLookup.Hit hit, OrderStory story) {
             Moment ended = hit.payment().moment();
             if (ended.timeNanos() < search.fromNanos() || ended.timeNanos() >= search.toNanos()) {
                 return List.of();
             }
-            return BusinessEvents.ofPayment(hit.payment()).stream()
-                    .filter(one -> wanted.business().contains(one.name())
-                            && account.map(one.subjects()::contains).orElse(true))
-                    .map(one -> row(one, hit.place(), ended))
-                    .toList();
+            List<EventRow> rows = new ArrayList<>();
+            List<BusinessEvent> legs = BusinessEvents.ofPayment(hit.payment());
+            for (int i = 0; i < legs.size(); i++) {
+                if (selects(legs.get(i).name(), legs.get(i).subjects())) {
+                    rows.add(row(legs.get(i), hit.place(), ended, story.reversedOf(hit.payment(), i)));
+                }
+            }
+            story.holdsOf(hit).forEach(hold -> {
+                Hold.Terms terms = hold.hold().terms();
+                String outcome = hold.why().isEmpty() ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED;
+                if (selects(outcome, List.of(terms.from(), terms.to()))) {
+                    rows.add(new EventRow(Optional.of(terms.tenant()), hit.place(), false, hold));
+                }
+            });
+            return List.copyOf(rows);
+        }
+
+        private boolean selects(String outcome, List<String> accounts) {
+            return wanted.business().contains(outcome)
+                    && account.map(accounts::contains).orElse(true);
         }
     }
 
@@ -152,10 +198,11 @@ public final class TransferList {
                 status.equals(Optional.of("REJECTED")) ? EventNames.TRANSFER_REJECTED : EventNames.TRANSFER_SUCCEEDED);
     }
 
-    private static EventRow row(BusinessEvent event, Moment place, Moment moment) {
+    private static EventRow row(BusinessEvent event, Moment place, Moment moment, Optional<String> reversed) {
         return new EventRow(Optional.of(event.tenant()), place, false, out -> {
             event.data().write(out);
             WalletDocuments.moment(out, moment);
+            reversed.ifPresent(sum -> out.text("reversed", sum));
         });
     }
 }

@@ -15,6 +15,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,7 +52,9 @@ public record HoldDocument(
             Optional<String> description,
 
             @Property(type = WalletFields.MetadataType.class, example = "{\"team\":\"red\"}", omitted = true)
-            Optional<Metadata> metadata)
+            Optional<Metadata> metadata,
+
+            @Property(example = "order-17", omitted = true) Optional<String> reference)
             implements RecordDocument {}
 
     public static HoldDocument of(Hold hold, Hold.Status status, Wallets state, Moment moment) {
@@ -82,9 +85,21 @@ public record HoldDocument(
                         .map(Timestamps::format),
                 new Described.At(moment),
                 remark.map(Remark::description),
-                remark.map(Remark::metadata));
+                remark.map(Remark::metadata),
+                reference());
         shown.write(out);
         why.ifPresent(one -> out.text("code", one.code()));
+    }
+
+    /** The reference that a capture of these holds inherits; empty unless all have the same. */
+    public static Optional<String> sharedReference(List<HoldDocument> holds) {
+        List<Optional<String>> all =
+                holds.stream().map(HoldDocument::reference).distinct().toList();
+        return all.size() == 1 ? all.get(0) : Optional.empty();
+    }
+
+    private Optional<String> reference() {
+        return remark.flatMap(Remark::reference);
     }
 
     /** A hold that has not ended, as the rows have it now. */

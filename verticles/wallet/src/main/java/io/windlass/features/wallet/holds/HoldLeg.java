@@ -4,6 +4,7 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.Remark;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.Leg;
@@ -140,7 +141,7 @@ public record HoldLeg(
         Terms same = new Terms(terms.holdId, terms.seconds, part, terms.isFinal);
         return new HoldLeg(0, op, from, to, amount, currency, same)
                 .in(Leg.HERE, Leg.HERE)
-                .with(Note.NONE.ofLeg(note.own()));
+                .with(Note.NONE.ofLeg(note.own().flatMap(own -> Remark.of(own.description(), own.metadata()))));
     }
 
     Hold.Id holdKey(int tenant) {

@@ -96,7 +96,16 @@ public record PlaceHold(Transfer order, long seconds) implements WalletCommand, 
     }
 
     Optional<Remark> remark() {
-        return Remark.of(order.note().description(), order.note().metadata());
+        return Remark.of(
+                order.note().description(),
+                order.note().metadata(),
+                order.note().reference());
+    }
+
+    /** A plan refuses a reference until format 5. */
+    @Override
+    public boolean isAlwaysPlanned() {
+        return order.note().reference().isPresent();
     }
 
     @Override

@@ -200,7 +200,10 @@ public record Note(
 
     /** Returns a copy with the reference of a request, if that has one. */
     public Note referenced(Request request) {
-        Optional<String> reference = request.find(WalletFields.REFERENCE);
+        return referenced(request.find(WalletFields.REFERENCE));
+    }
+
+    public Note referenced(Optional<String> reference) {
         return reference.isEmpty()
                 ? this
                 : new Note(
@@ -251,7 +254,10 @@ public record Note(
         if (!original.map(Original::id).equals(first.original.map(Original::id))) {
             differs.add("transfer_id");
         }
-        differs.compare("reference", reference(), first.reference());
+        // A reversal inherits its reference, but had none before format 5.
+        if (original.isEmpty()) {
+            differs.compare("reference", reference(), first.reference());
+        }
         if (hasDetails() && (first.hasDetails() || valueDate().isPresent())) {
             differs.compare("value_date", valueDate(), first.valueDate());
         }

@@ -40,7 +40,7 @@ public record Reversal(Id id, long amount, List<Part> newest) {
         }
 
         /** The id of a capture or a leg, see {@link Note.Original#part}. */
-        static Id of(Id128 part) {
+        public static Id of(Id128 part) {
             return new Id(part, part);
         }
     }

@@ -116,7 +116,10 @@ public final class Reversals {
 
     /** The part of a transfer that its source has got back. */
     public Reversal of(Transfer transfer) {
-        Reversal.Id id = new Reversal.Id(transfer.from().name(), transfer.id().value());
+        return of(new Reversal.Id(transfer.from().name(), transfer.id().value()));
+    }
+
+    public Reversal of(Reversal.Id id) {
         Reversal received = sum(true, id);
         if (received.amount() == 0) {
             return sum(false, id);

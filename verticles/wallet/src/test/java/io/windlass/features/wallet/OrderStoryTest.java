@@ -1,0 +1,122 @@
+package io.windlass.features.wallet;
+
+import static io.windlass.features.wallet.PartitionedWallet.has;
+import static io.windlass.features.wallet.PartitionedWallet.in;
+import static io.windlass.features.wallet.holds.LegSamples.capture;
+import static io.windlass.features.wallet.holds.LegSamples.hold;
+import static io.windlass.features.wallet.holds.LegSamples.transfer;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.format.FormatFeature;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One reference finds the holds, captures and refunds of an order, and what is left of each. */
+class OrderStoryTest {
+    private static final String BUYER = in(1);
+    private static final String SELLER = in(2);
+    private static final String FEES = in(3);
+
+    private PartitionedWallet wallet;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void capturesAndRefundsInheritTheReferenceOfTheirHold(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        has(ended(() -> wallet.hold("h", BUYER, SELLER, "9.00", "reference", "o")), "'reference':'o'");
+        has(wallet.hold("h", BUYER, SELLER, "9.00", "reference", "p"), "'differs':['reference']");
+        has(ended(() -> wallet.onHold("capture", "h", BUYER, "c", "amount", "4.00")), "SUCCEEDED");
+        has(wallet.finish("g", capture("h", BUYER, "amount", "2.00"), transfer(SELLER, FEES, "0.20")), "SUCCEEDED");
+        wallet.onHold("capture", "h", BUYER, "own", "amount", "0.50", "reference", "p");
+        refund("c", "r", "amount", "1.00");
+        refund("g", "s");
+
+        assertEquals(List.of("h HELD 2.50"), holds());
+        has(wallet.onHold("void", "h", BUYER, "v"), "'reference':'o'");
+        wallet.checkRest();
+        wallet.age();
+
+        has(wallet.onHold("capture", "h", BUYER, "c", "amount", "4.00"), "SUCCEEDED");
+        assertEquals(List.of("h VOIDED 0.00"), holds());
+        assertEquals(
+                List.of("c 4.00 1.00", "g 0.20 0.20", "g 2.00 2.00", "r 1.00 0.00", "s 0.20 0.00", "s 2.00 0.00"),
+                payments());
+        has(wallet.call("GET /v1/transfers", Map.of("reference", "o", "account_id", FEES)), "'holds':[]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void theStoryGoesOnAfterASplit(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        for (int payer = 1; payer <= 4; payer++) {
+            wallet.transfer("t" + payer, in(payer), in(payer % 4 + 1), "1.00", "reference", "o");
+        }
+        has(ended(this::placeInAGroup), "SUCCEEDED");
+        wallet.hold("large", BUYER, SELLER, "99.00", "reference", "o");
+        wallet.split();
+        has(ended(() -> wallet.onHold("capture", "h", SELLER, "c", "to_account", FEES)), "SUCCEEDED");
+        List<String> expected = new ArrayList<>(List.of("c 3.00 0.00", "g 1.00 0.00"));
+        for (int payer = 1; payer <= 4; payer++) {
+            refund("t" + payer, "r" + payer, "from_account", in(payer), "amount", "0.25");
+            expected.addAll(List.of("t" + payer + " 1.00 0.25", "r" + payer + " 0.25 0.00"));
+        }
+
+        assertEquals(expected.stream().sorted().toList(), payments());
+        assertEquals(List.of("h CAPTURED 0.00", "large REJECTED 0.00"), holds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void requestsOfFormat4KeepTheirAnswersAndCountInTheStory(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        wallet.useFormat(4);
+        String placed = ended(this::placeInAGroup);
+        String refunded = refund("g", "r", "amount", "0.40");
+        assertEquals(JsonText.of(FormatFeature.TOO_NEW), wallet.hold("new", BUYER, FEES, "1.00", "reference", "o"));
+        wallet.useFormat(5);
+
+        assertEquals(placed, placeInAGroup());
+        assertEquals(refunded, refund("g", "r", "amount", "0.40"));
+        assertEquals(List.of("g 1.00 0.40"), payments());
+        assertEquals(List.of("h HELD 3.00"), holds());
+    }
+
+    private String placeInAGroup() {
+        List<Object> legs = List.of(transfer(BUYER, FEES, "1.00"), hold("h", SELLER, "3.00"));
+        return wallet.call("POST /v1/transfers/group", Map.of("transaction_id", "g", "reference", "o", "legs", legs));
+    }
+
+    private String refund(String original, String id, Object... more) {
+        return ended(() -> wallet.call(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                Map.of("transfer_id", original, "from_account", BUYER, "transaction_id", id),
+                more));
+    }
+
+    private String ended(Supplier<String> request) {
+        assertFalse(request.get().isEmpty());
+        wallet.carryAll();
+        return request.get();
+    }
+
+    private List<String> payments() {
+        return story("transfers", "transaction_id", "amount", "reversed");
+    }
+
+    private List<String> holds() {
+        return story("holds", "hold_id", "status", "remaining");
+    }
+
+    private List<String> story(String list, String id, String second, String third) {
+        return PartitionParityProperties.all(wallet, "GET /v1/transfers", list, Map.of("reference", "o")).stream()
+                .map(row -> row.get(id) + " " + row.get(second) + " " + row.get(third))
+                .sorted()
+                .toList();
+    }
+}
