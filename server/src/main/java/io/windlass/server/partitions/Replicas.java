@@ -14,6 +14,7 @@ import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.ExportedFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.placement.ClusterMemory;
 import io.windlass.kernel.ports.memory.PartMemory;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
@@ -71,6 +72,9 @@ public record Replicas(
         all.add(FormatFeature.ONLY);
         if (own.stream().anyMatch(ExportedFeature.class::isInstance)) {
             all.add(ExportFeature.ONLY);
+        }
+        if (IdempotencyFeature.ONLY.group().equals(group)) {
+            all.add(IdempotencyFeature.ONLY);
         }
         return all;
     }

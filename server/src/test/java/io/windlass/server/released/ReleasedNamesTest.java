@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.record.RowLayouts;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.CutPart;
@@ -34,7 +35,8 @@ class ReleasedNamesTest {
     private static final int RELEASED_FORMAT = 4;
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
-                    Features.all().stream(), Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
+                    Features.all().stream(),
+                    Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY, IdempotencyFeature.ONLY))
             .toList();
 
     static IntStream formats() {

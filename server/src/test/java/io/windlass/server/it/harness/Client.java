@@ -70,9 +70,14 @@ public record Client(URI base, HttpClient http, String key) {
 
     /** Sends any method with a JSON body and a header. */
     public Got send(String method, String path, String body, String header, String value) {
-        HttpRequest plain = json(path, method, body);
-        return mustSend(HttpRequest.newBuilder(plain, (name, old) -> true)
-                .header(header, value)
+        return send(method, path, "application/json", body, header, value);
+    }
+
+    /** Sends any method with a body of any type and a header. */
+    public Got send(String method, String path, String type, String body, String header, String value) {
+        return mustSend(request(path)
+                .headers("Content-Type", type, header, value)
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build());
     }
 

@@ -203,15 +203,15 @@ class BatchIT {
     }
 
     @Test
-    void aRetryWithMoreOrFewerScoresRepeatsNone() {
+    void aKeyWithMoreOrFewerScoresIsRefused() {
         http.post("/v1/leaderboards", "{\"id\":\"go\"}").expect(201);
         String ten = "{\"user\":\"v\",\"delta\":10}";
-        String hundred = "{\"user\":\"v\",\"delta\":100}";
-        for (String scores : List.of("{\"user\":\"u\",\"delta\":1}," + ten, ten, hundred + "," + ten, hundred)) {
+        String first = "{\"user\":\"u\",\"delta\":1}," + ten;
+        for (String scores : List.of(first, ten, first + "," + ten, first)) {
             http.post("/v1/leaderboards/go/scores/batch", "{\"scores\":[" + scores + "]}", "Idempotency-Key", "turn")
-                    .expect(200);
+                    .expect(scores.equals(first) ? 200 : 422);
         }
-        http.get("/v1/leaderboards/go").has("/entries/0/score", "110");
+        http.get("/v1/leaderboards/go").has("/entries/0/score", "10");
     }
 
     @Test

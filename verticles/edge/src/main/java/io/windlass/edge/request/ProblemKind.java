@@ -59,6 +59,16 @@ public record ProblemKind(String code, int status, String title, String outcome,
             edge("headers-too-large", 431, "The header fields are too large");
     public static final ProblemKind BAD_REQUEST = edge("bad-request", 400, "This is not HTTP/1.1");
 
+    public static final ProblemKind IDEMPOTENCY_MISMATCH = new ProblemKind(
+            "idempotency-mismatch",
+            422,
+            "The idempotency key was used for a different request",
+            NOT_EXECUTED,
+            Rejection.Retry.NEW_ID.word());
+    public static final ProblemKind ANSWER_LOST = edge(
+                    "answer-lost", 409, "The first answer to this idempotency key is not available")
+            .withOutcome(UNKNOWN);
+
     /** A bug in the node; the request may or may not have been executed. */
     public static final ProblemKind INTERNAL_ERROR =
             new ProblemKind("internal-error", 500, "Internal error", UNKNOWN, Rejection.Retry.SAME_ID.word());
@@ -117,6 +127,8 @@ public record ProblemKind(String code, int status, String title, String outcome,
                 RATE_LIMITED,
                 HEADERS_TOO_LARGE,
                 BAD_REQUEST,
+                IDEMPOTENCY_MISMATCH,
+                ANSWER_LOST,
                 INTERNAL_ERROR));
         for (RoutingRejection rejection : RoutingRejection.values()) {
             kinds.add(of(rejection));

@@ -306,7 +306,7 @@ public final class RequestReader {
     }
 
     /** The header's draft standard writes a quoted string, most clients a bare one. */
-    static String unquoted(String key) {
+    public static String unquoted(String key) {
         int last = key.length() - 1;
         return last > 0 && key.charAt(0) == '"' && key.charAt(last) == '"' ? key.substring(1, last) : key;
     }

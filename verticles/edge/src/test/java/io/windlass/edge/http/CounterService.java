@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One partition in memory, decided where the call comes in; its replies can be held back. */
 final class CounterService implements Service {
@@ -40,7 +42,8 @@ final class CounterService implements Service {
     private long sequence;
 
     CounterService(Feature<?> feature) {
-        tables = new Tables(feature.tables());
+        tables = new Tables(Stream.concat(feature.tables().stream(), IdempotencyFeature.ONLY.tables().stream())
+                .toList());
     }
 
     /** Holds back the reply to the next call until the future is completed. */

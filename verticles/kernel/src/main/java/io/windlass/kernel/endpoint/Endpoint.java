@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param id the field that carries the command's id, if it has one
  * @param verb what to do with the request
  * @param bodyBytes the maximum body size; 0 for the default
+ * @param isRepeatable false if a second execution adds to the first, and no id prevents that
  * @param <S> the state of the feature
  */
 public record Endpoint<S>(
@@ -31,7 +32,8 @@ public record Endpoint<S>(
         List<Field<?>> fields,
         Optional<Field<String>> id,
         Verb<S> verb,
-        int bodyBytes) {
+        int bodyBytes,
+        boolean isRepeatable) {
 
     /** Creates an endpoint with the default body limit. */
     public Endpoint(
@@ -43,17 +45,23 @@ public record Endpoint<S>(
             List<Field<?>> fields,
             Optional<Field<String>> id,
             Verb<S> verb) {
-        this(number, method, path, access, summary, fields, id, verb, 0);
+        this(number, method, path, access, summary, fields, id, verb, 0, true);
     }
 
     /** Returns a copy that reads and serves requests in another way. */
     public Endpoint<S> with(List<Field<?>> newFields, Optional<Field<String>> newId, Verb<S> newVerb) {
-        return new Endpoint<>(number, method, path, access, summary, newFields, newId, newVerb, bodyBytes);
+        return new Endpoint<>(
+                number, method, path, access, summary, newFields, newId, newVerb, bodyBytes, isRepeatable);
     }
 
     /** Returns a copy that accepts bodies of up to {@code bytesMax} bytes. */
     public Endpoint<S> withBody(int bytesMax) {
-        return new Endpoint<>(number, method, path, access, summary, fields, id, verb, bytesMax);
+        return new Endpoint<>(number, method, path, access, summary, fields, id, verb, bytesMax, isRepeatable);
+    }
+
+    /** Returns a copy that a retry with an {@code Idempotency-Key} never executes again, even if the answer is lost. */
+    public Endpoint<S> unrepeatable() {
+        return new Endpoint<>(number, method, path, access, summary, fields, id, verb, bodyBytes, false);
     }
 
     /**

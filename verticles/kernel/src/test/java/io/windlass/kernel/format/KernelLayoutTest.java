@@ -2,6 +2,7 @@ package io.windlass.kernel.format;
 
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.contract.GoldenEvents;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,5 +15,6 @@ class KernelLayoutTest {
     void eventsInLogsAreReadAsTheyWere() throws IOException {
         GoldenEvents.check(FormatFeature.ONLY, GOLDEN.resolve("format/events.txt"));
         GoldenEvents.check(ExportFeature.ONLY, GOLDEN.resolve("export/events.txt"));
+        GoldenEvents.check(IdempotencyFeature.ONLY, GOLDEN.resolve("idempotency/events.txt"));
     }
 }

@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.openapi.DescribedPath;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
@@ -86,6 +87,13 @@ public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Cal
     @Override
     public Optional<String> timedAs() {
         return METER;
+    }
+
+    @Override
+    public Optional<KeyUse> keyUse(HttpMethod method) {
+        // An operator's POST adds a silence, sends a notification or deletes the samples up to now.
+        boolean isRepeatable = scope != Endpoint.Scope.OPERATE || !method.equals(HttpMethod.POST);
+        return scope == Endpoint.Scope.READ ? Optional.empty() : Optional.of(KeyUse.plain(isRepeatable));
     }
 
     @Override

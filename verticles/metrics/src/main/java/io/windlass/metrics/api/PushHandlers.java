@@ -1,5 +1,6 @@
 package io.windlass.metrics.api;
 
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -7,6 +8,7 @@ import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.openapi.DescribedPath;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.ContentEncoding;
@@ -36,6 +38,11 @@ public final class PushHandlers {
 
     /** Passes the path from the word {@code job} on as the only parameter. */
     private record RestOfPath(HttpHandler handler) implements HttpHandler {
+        @Override
+        public Optional<KeyUse> keyUse(HttpMethod method) {
+            return handler.keyUse(method);
+        }
+
         @Override
         public void open(HttpServerRequest request, List<String> path, long startNanos) {
             handler.open(

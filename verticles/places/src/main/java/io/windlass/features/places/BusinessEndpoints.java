@@ -34,9 +34,10 @@ final class BusinessEndpoints {
                     NewBusiness::read));
 
     static final List<Endpoint<Businesses>> ALL = List.of(
-            ADD,
+            ADD.unrepeatable(),
             post(502, ALL_PATH + "/batch", WRITE, "Adds or replaces many businesses, each with its own outcome")
-                    .batches("businesses", ADD),
+                    .batches("businesses", ADD)
+                    .unrepeatable(),
             storing(post(503, PATH, WRITE, "Adds a business, or replaces the one with its id")),
             storing(put(504, PATH, WRITE, "Creates or replaces a business")),
             get(505, PATH, READ, "Reads a business").asks(ShowBusiness.class, Listing.Shown.class),

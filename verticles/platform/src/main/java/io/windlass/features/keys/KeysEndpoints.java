@@ -63,7 +63,8 @@ final class KeysEndpoints {
                                 NewKey.class,
                                 new Result(created),
                                 Success.CREATED,
-                                (wish, request) -> create(wish, request.principal(), keys.get(), systems)),
+                                (wish, request) -> create(wish, request.principal(), keys.get(), systems))
+                        .unrepeatable(),
                 RecordEndpoint.get(1_202, ALL, Scope.READ, "Lists the API keys on the log")
                         .asks(
                                 ListKeys.Paging.class,

@@ -70,9 +70,8 @@ final class WebhooksEndpoints {
                                 (rewind, request) -> rewind.plan()),
                 post(1_008, WEBHOOK + "/secret", OPERATE, "Rotates the signing secret of a webhook")
                         .submits(
-                                NewSecret.class,
-                                WebhooksEvent.Rotation.class,
-                                (wish, request) -> wish.command(entropy)));
+                                NewSecret.class, WebhooksEvent.Rotation.class, (wish, request) -> wish.command(entropy))
+                        .unrepeatable());
     }
 
     /** Lets a group of several partitions run the request as {@link NewWebhook#place}. */

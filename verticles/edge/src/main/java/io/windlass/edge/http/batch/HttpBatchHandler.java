@@ -1,5 +1,6 @@
 package io.windlass.edge.http.batch;
 
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.BodyLimit;
 import io.windlass.edge.http.handler.HeavyWork;
@@ -9,6 +10,7 @@ import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
@@ -22,13 +24,14 @@ import java.util.Optional;
 /**
  * Serves a batch endpoint, either as one JSON object or as NDJSON with one result per line.
  *
- * @param batch the endpoint
+ * @param batch serves the endpoint
  * @param permission the right required for the batch and its items
  * @param gate admits or refuses callers
  * @param body the body size limit
  * @param heavy parses and renders large batches off the event loop
  */
 public record HttpBatchHandler<S>(
+        Endpoint<S> endpoint,
         BatchEndpoint<S> batch,
         Permission permission,
         HttpGate gate,
@@ -46,12 +49,18 @@ public record HttpBatchHandler<S>(
             SharedHttp shared,
             HeavyWork heavy) {
         return new HttpBatchHandler<>(
+                endpoint,
                 BatchEndpoint.of(feature, endpoint, verb, service),
                 Permission.of(feature.access(), verb.item()),
                 new HttpGate(shared.callers()),
                 new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies(feature)),
                 heavy,
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
+    }
+
+    @Override
+    public Optional<KeyUse> keyUse(HttpMethod method) {
+        return KeyUse.of(endpoint);
     }
 
     @Override
@@ -67,7 +76,7 @@ public record HttpBatchHandler<S>(
             return;
         }
         boolean isLines = MediaTypes.isLines(request);
-        // The first lines are decided before the others are known.
+        // Format 4 cannot bind the key of a stream.
         boolean isWithheld = isLines && batch.keyBinding().isPresent();
         BatchContext context = BatchContext.of(entry.caller(), path, permission)
                 .keyed(Objects.requireNonNullElse(request.getHeader("Idempotency-Key"), ""), isWithheld);

@@ -1,11 +1,13 @@
 package io.windlass.edge.http.batch;
 
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.HttpMeters;
+import io.windlass.edge.http.handler.KeyedRequest;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.InternalErrors;
@@ -14,6 +16,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
@@ -25,12 +28,13 @@ import java.util.Optional;
  *     ^ paused while too many lines wait, or the client does not read
  * </pre>
  *
- * <p>Memory is bounded by the lines in flight and the write queue, however long the stream is. Each
+ * <p>Memory is bounded by the lines in flight and the write queue, unless a key has it collected. Each
  * submitted line counts as one request against the caller's quota; any debt delays the caller's
  * next request, never this stream. Used on the connection's event loop.
  */
 final class LineExchange implements LineSplitter.Receiver {
     private static final int LINES_PER_CALL = 4_096;
+    private static final int CHUNK_BYTES = 64 << 10;
     private static final int USUAL_LINES = 64;
     private static final int WRITE_QUEUE_BYTES = 1 << 20;
 
@@ -48,6 +52,8 @@ final class LineExchange implements LineSplitter.Receiver {
     private final long startNanos;
     private final LineSplitter lines;
     private final ArrayDeque<ReadBatch> unsent = new ArrayDeque<>();
+    private final MemoryPool room;
+    private Optional<Buffer> collected = Optional.empty();
     private boolean isCalling;
     private int paidLines = 1; // admission has charged for the first line
     private int lineCount;
@@ -60,6 +66,7 @@ final class LineExchange implements LineSplitter.Receiver {
     LineExchange(HttpBatchHandler<?> handler, HttpServerRequest request, BatchContext context, long startNanos) {
         this.batch = handler.batch();
         this.meter = handler.meter();
+        this.room = handler.body().room();
         this.request = request;
         this.response = request.response();
         this.context = context;
@@ -80,15 +87,45 @@ final class LineExchange implements LineSplitter.Receiver {
     }
 
     void begin() {
+        if (request instanceof KeyedRequest keyed) {
+            keyed.collect(room, this::beginWith, why -> meter.answered(Responder.send(response, why), startNanos));
+            return;
+        }
         if (request.headers().contains(HttpHeaders.EXPECT)) {
             response.writeContinue();
         }
+        beginResponse();
+        request.exceptionHandler(gone -> {});
+        request.handler(this::chunk).endHandler(end -> ended());
+    }
+
+    private void beginWith(Buffer body) {
+        beginResponse();
+        collected = Optional.of(body);
+        feedCollected();
+    }
+
+    /** Passes on the next chunk of a collected body, and goes on in the next turn unless the stream is paused. */
+    private void feedCollected() {
+        Buffer rest = collected.orElseThrow();
+        if (isPaused || hasEnded) {
+            return;
+        }
+        if (rest.length() == 0) {
+            ended();
+            return;
+        }
+        int length = Math.min(CHUNK_BYTES, rest.length());
+        collected = Optional.of(rest.slice(length, rest.length()));
+        chunk(rest.slice(0, length));
+        Vertx.currentContext().runOnContext(turn -> feedCollected());
+    }
+
+    private void beginResponse() {
         response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, MediaTypes.LINES);
         response.setWriteQueueMaxSize(WRITE_QUEUE_BYTES).drainHandler(drained -> applyBackPressure());
         // If the client disconnects, its lines still execute and the results are dropped.
         response.exceptionHandler(gone -> {});
-        request.exceptionHandler(gone -> {});
-        request.handler(this::chunk).endHandler(end -> ended());
     }
 
     @Override
@@ -206,10 +243,12 @@ final class LineExchange implements LineSplitter.Receiver {
         int max = batch.reader().limits().linesInFlight();
         if (!isPaused && !isOver && (isBlocked || linesInFlight >= max)) {
             isPaused = true;
-            request.pause();
+            if (collected.isEmpty()) {
+                request.pause();
+            }
         } else if (isPaused && (isOver || (!isBlocked && linesInFlight <= max / 2))) {
             isPaused = false;
-            request.resume();
+            collected.ifPresentOrElse(rest -> feedCollected(), request::resume);
         }
     }
 

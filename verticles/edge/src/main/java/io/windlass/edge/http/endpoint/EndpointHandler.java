@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.edge.request.SingleRequests;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -56,6 +57,11 @@ public record EndpointHandler<S>(
                 ListedRows.Shape.of(endpoint),
                 Preconditions.isTagged(endpoint, feature.endpoints()),
                 SingleRequests.of(feature, endpoint, service));
+    }
+
+    @Override
+    public Optional<KeyUse> keyUse(HttpMethod method) {
+        return KeyUse.of(call.endpoint());
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class BodyCollector implements Handler<Buffer> {
     private boolean closesAtEnd;
     private int drainedBytes;
 
-    /** Receives either the body or a problem, exactly once. */
+    /** Receives either the body or a problem, once; neither if a retry gets its first answer. */
     public interface Receiver {
         /** Receives the complete body. */
         void body(byte[] bytes);
@@ -63,7 +63,7 @@ public final class BodyCollector implements Handler<Buffer> {
         Optional<Problem> why = refusal.isPresent() ? refusal : unexpected(request);
         why.ifPresent(this::refuse);
         if (!isDraining && limit.isNone()) {
-            receiver.body(NOTHING);
+            deliver(NOTHING);
             return;
         }
         if (!isDraining && announcedBytes(request) > limit.bytesMax()) {
@@ -151,10 +151,17 @@ public final class BodyCollector implements Handler<Buffer> {
     private void ended() {
         if (!isDraining) {
             Responder.attempt(
-                    request.response(),
-                    () -> receiver.body(length == body.length ? body : Arrays.copyOf(body, length)));
+                    request.response(), () -> deliver(length == body.length ? body : Arrays.copyOf(body, length)));
         } else if (closesAtEnd) {
             request.connection().close();
+        }
+    }
+
+    private void deliver(byte[] bytes) {
+        if (request instanceof KeyedRequest keyed) {
+            keyed.guard(bytes, receiver);
+        } else {
+            receiver.body(bytes);
         }
     }
 

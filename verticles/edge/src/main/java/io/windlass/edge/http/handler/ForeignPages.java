@@ -27,7 +27,7 @@ import java.util.Set;
 public final class ForeignPages {
     private static final CharSequence SITE = HttpHeaders.createOptimized("Sec-Fetch-Site");
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
-    private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+    static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     private static final int PREFLIGHT_SECONDS = 600;
 
     private final Callers callers;

@@ -1,6 +1,8 @@
 package io.windlass.edge.http.handler;
 
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.windlass.edge.request.KeyUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,5 +27,10 @@ public interface HttpHandler {
     /** Whether the only path parameter takes the rest of the path, with its slashes. */
     default boolean takesRestOfPath() {
         return false;
+    }
+
+    /** Present if the route writes. It must then pass {@link HttpGate}, and read with a {@link BodyCollector}. */
+    default Optional<KeyUse> keyUse(HttpMethod method) {
+        return Optional.empty();
     }
 }

@@ -32,6 +32,7 @@ public final class RequestRouter {
     private final Service service;
     private final HttpMeters.EndpointMeter other;
     private final ForeignPages foreign;
+    private final HeavyWork heavy;
     private final Router web;
 
     /**
@@ -48,6 +49,7 @@ public final class RequestRouter {
         this.service = service;
         this.other = shared.meters().ofOthers(service);
         this.foreign = new ForeignPages(shared.callers(), origins);
+        this.heavy = new HeavyWork(vertx);
         this.web = Router.router(vertx);
         web.route().useNormalizedPath(false).handler(context -> {
             context.put(START, System.nanoTime());
@@ -137,7 +139,7 @@ public final class RequestRouter {
 
     private void open(HttpServerRequest request, HttpHandler handler, List<String> values, long startNanos) {
         handler.timedAs().ifPresent(name -> time(name, request, startNanos));
-        handler.open(request, values, startNanos);
+        handler.open(KeyedRequest.of(request, handler, service, heavy), values, startNanos);
     }
 
     private void time(String name, HttpServerRequest request, long startNanos) {

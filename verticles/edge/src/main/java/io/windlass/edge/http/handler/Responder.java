@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Writes answers to clients, each in one write. Used on the connection's event loop. */
 public final class Responder {
     public static final CharSequence POSITION = HttpHeaders.createOptimized(Freshness.HEADER);
-    private static final CharSequence REPLAYED = HttpHeaders.createOptimized("Idempotency-Replayed");
+    static final CharSequence REPLAYED = HttpHeaders.createOptimized("Idempotency-Replayed");
     private static final CharSequence TRUE = HttpHeaders.createOptimized("true");
     private static final int UNAUTHORIZED = 401;
     private static final CharSequence AUTHENTICATE = HttpHeaders.createOptimized("WWW-Authenticate");

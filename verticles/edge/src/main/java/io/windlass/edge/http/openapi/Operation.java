@@ -1,6 +1,7 @@
 package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -43,8 +44,8 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
 
     private static final Set<Integer> OF_READING = Set.of(404, 410);
 
-    /** The binding of a batch's key is a write. */
-    private static final Set<Integer> OF_KEYS = Set.of(422, 504, 507);
+    /** The binding of a key is a write. */
+    private static final Set<Integer> OF_KEYS = Set.of(409, 422, 504, 507);
 
     /** Problems of the edge itself that no endpoint of a feature has. */
     private static final Set<Integer> OF_THE_EDGE = Set.of(405, 408, 414, 417, 426, 431);
@@ -90,6 +91,10 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         if (Freshness.fields(endpoint).contains(Freshness.SEEN)) {
             String seen = "Alternative to " + Freshness.SEEN.name() + ": the position from an earlier answer.";
             header(operation, Freshness.HEADER, seen).setAll(FieldSchema.of(Freshness.SEEN));
+        }
+        if (KeyUse.of(endpoint).filter(use -> use.id().isEmpty()).isPresent()) {
+            header(operation, KeyUse.HEADER, "A retry gets the first answer, and another request 422.")
+                    .put("type", "string");
         }
     }
 
@@ -172,7 +177,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         success.put("description", kind.title());
         ObjectNode headers = success.putObject("headers");
         headers.set(Common.POSITION, Common.reference("headers", Common.POSITION));
-        if (endpoint.id().isPresent()) {
+        if (KeyUse.of(endpoint).isPresent()) {
             headers.set(Common.REPLAYED, Common.reference("headers", Common.REPLAYED));
         }
         content(success.putObject("content"));
@@ -246,8 +251,8 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         if (ALWAYS.contains(status) || (hasBody && OF_BODIES.contains(status))) {
             return true;
         }
-        if (endpoint.verb() instanceof Verb.Batch<?> batch) {
-            return batch.item().id().isPresent() && OF_KEYS.contains(status);
+        if (KeyUse.of(endpoint).isPresent() && OF_KEYS.contains(status)) {
+            return true;
         }
         if (endpoint.verb() instanceof Verb.Submit<?> || endpoint.verb() instanceof Verb.Run<?>) {
 

@@ -1,6 +1,7 @@
 package io.windlass.edge.http.pages;
 
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.handler.BodyCollector;
@@ -10,6 +11,7 @@ import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.http.handler.SharedHttp;
+import io.windlass.edge.request.KeyUse;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
@@ -47,6 +49,11 @@ public record PageHandler<S>(
                 new HttpGate(shared.callers()),
                 shared.meters().of(page.method() + " " + page.path(), service),
                 page.method().hasBody() ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies(feature)) : BodyLimit.NONE);
+    }
+
+    @Override
+    public Optional<KeyUse> keyUse(HttpMethod method) {
+        return page.scope().map(any -> KeyUse.plain(!method.equals(HttpMethod.POST)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.access.Caller;
+import io.windlass.edge.http.handler.KeyedRequest;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
@@ -58,6 +59,11 @@ final class PageUpload<S> {
     }
 
     void begin() {
+        if (request instanceof KeyedRequest keyed) {
+            isEnded = true;
+            keyed.collect(handler.body().room(), this::take, this::refuse);
+            return;
+        }
         request.handler(this::take);
         request.endHandler(end -> {
             isEnded = true;
@@ -94,11 +100,11 @@ final class PageUpload<S> {
             return;
         }
         reservedBytes += more;
-        byte[] bytes = part.getBytes();
-        boolean isLast = isEnded;
-        part = Buffer.buffer();
+        byte[] bytes = isEnded ? part.getBytes(0, Math.min(part.length(), PART_BYTES)) : part.getBytes();
+        part = isEnded ? part.slice(bytes.length, part.length()) : Buffer.buffer();
+        boolean isLast = isEnded && part.length() == 0;
         isServing = true;
-        if (!isLast) {
+        if (!isEnded) {
             request.pause();
         }
         if (relayed.isPresent()) {

@@ -7,6 +7,7 @@ import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
         List<Feature<?>> all = new ArrayList<>(features);
         all.add(FormatFeature.ONLY);
         all.add(ExportFeature.ONLY);
+        all.add(IdempotencyFeature.ONLY);
         Codecs codecs = new Codecs(all, List.of(RoutingRejection.values()));
         return new Forwarding(peers, codecs, callers, new ClusterFormat(Formats.FIRST));
     }

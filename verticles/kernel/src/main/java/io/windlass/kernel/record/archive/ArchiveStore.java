@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.record.words.RowPlace;
+import io.windlass.kernel.rule.Generations;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowNotFetchedException;
 import io.windlass.kernel.table.RowType;
@@ -120,16 +121,7 @@ final class ArchiveStore {
 
     /** The number of times that a bundle was archived. */
     int generations(BundleName name) {
-        int known = 0;
-        int step = 1;
-        while (has(name, known + step - 1)) {
-            known += step;
-            step *= 2;
-        }
-        for (step /= 2; step > 0; step /= 2) {
-            known += has(name, known + step - 1) ? step : 0;
-        }
-        return known;
+        return Generations.count(generation -> has(name, generation));
     }
 
     /** Whether a bundle was archived with this generation, counted from 0. */

@@ -91,12 +91,14 @@ public final class LetterEndpoints {
     public static List<Endpoint<Topics>> all(Unpacker unpacker, Spreading spread) {
         return List.of(
                 list(unpacker, spread),
-                redrive(spread),
+                redrive(spread).unrepeatable(),
                 Endpoints.runs(
-                        RecordEndpoint.delete(835, PATH, Endpoint.Scope.OPERATE, "Deletes up to 1,000 dead letters"),
-                        DeleteRequest.class,
-                        Result.of(Result.Member.of("deleted", Shapes.whole(0, 1))),
-                        (read, request) -> logs -> read.run(logs, spread)));
+                                RecordEndpoint.delete(
+                                        835, PATH, Endpoint.Scope.OPERATE, "Deletes up to 1,000 dead letters"),
+                                DeleteRequest.class,
+                                Result.of(Result.Member.of("deleted", Shapes.whole(0, 1))),
+                                (read, request) -> logs -> read.run(logs, spread))
+                        .unrepeatable());
     }
 
     private static Endpoint<Topics> list(Unpacker unpacker, Spreading spread) {

@@ -1,0 +1,266 @@
+package io.windlass.edge.http.handler;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
+import io.vertx.core.internal.http.HttpServerRequestWrapper;
+import io.windlass.base.wire.Hashes;
+import io.windlass.edge.access.Caller;
+import io.windlass.edge.access.Credentials;
+import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.request.BatchContext;
+import io.windlass.edge.request.Gate;
+import io.windlass.edge.request.KeyUse;
+import io.windlass.edge.request.KeyUse.KeyVerdict;
+import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.ProblemKind;
+import io.windlass.edge.request.RequestReader;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
+import io.windlass.kernel.idempotency.KeyNote;
+import io.windlass.kernel.idempotency.KeyNote.KeyState;
+import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.table.Rows;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A write with an {@code Idempotency-Key}. Its handler admits the caller and collects the body as usual.
+ *
+ * <pre>
+ *   body --> claim the key --logged--> the handler --> note the outcome --> answer
+ *                 '--it has a note--> {@link KeyUse#judge}
+ * </pre>
+ *
+ * <p>Used on the connection's event loop.
+ */
+public final class KeyedRequest extends HttpServerRequestWrapper {
+    private static final CharSequence HEADER = HttpHeaders.createOptimized(KeyUse.HEADER);
+    private static final int CHUNKED_BYTES_MAX = 16 << 20;
+    private static final int ANNOUNCED_BYTES_MAX = 1 << 29;
+    private static final int NOTE_RETRIES = 10;
+    private static final int NOTE_PAUSE_MILLIS = 1_000;
+    private static final Problem RUNNING = new Problem(
+            ProblemKind.of(Unavailable.Reason.OUTCOME_UNKNOWN),
+            "the first request with this Idempotency-Key has not ended: send the same request again later",
+            out -> {},
+            1);
+    private static final Problem INTERRUPTED = Problem.of(
+            ProblemKind.ANSWER_LOST, "the first request was interrupted: check its effect before you use a new key");
+    private static final Problem NOT_KEPT = Problem.of(
+            ProblemKind.ANSWER_LOST, "the request was executed, but its answer was too large or for other credentials");
+
+    private final KeyUse use;
+    private final String key;
+    private final Service service;
+    private final HeavyWork heavy;
+    private final HttpServerResponse held;
+    private Function<Buffer, Future<?>> beforeEnd = body -> Future.succeededFuture();
+
+    private KeyedRequest(HttpServerRequest request, KeyUse use, String key, Service service, HeavyWork heavy) {
+        super((HttpServerRequestInternal) request);
+        this.use = use;
+        this.key = key;
+        this.service = service;
+        this.heavy = heavy;
+        this.held = HeldResponse.of(request.response(), body -> beforeEnd.apply(body));
+    }
+
+    /** Returns {@code request} itself unless it is a write with a key. */
+    static HttpServerRequest of(HttpServerRequest request, HttpHandler handler, Service service, HeavyWork heavy) {
+        String header = request.headers().get(HEADER);
+        if (header == null || ForeignPages.READING.contains(request.method())) {
+            return request;
+        }
+        String key = RequestReader.unquoted(header);
+        Optional<KeyUse> use = handler.keyUse(request.method());
+        return key.isEmpty() || use.isEmpty() ? request : new KeyedRequest(request, use.get(), key, service, heavy);
+    }
+
+    @Override
+    public HttpServerResponse response() {
+        return held;
+    }
+
+    /** Collects a body that would be streamed without a key, since no part may take effect before all are compared. */
+    public void collect(MemoryPool room, Consumer<Buffer> onBody, Consumer<Problem> onRefused) {
+        long announced = Math.min(BodyCollector.announcedBytes(this), ANNOUNCED_BYTES_MAX);
+        long bytesMax = Math.max(announced, Math.min(CHUNKED_BYTES_MAX, room.limit() / 2));
+        BodyCollector.Receiver receiver = new BodyCollector.Receiver() {
+            @Override
+            public void body(byte[] bytes) {
+                onBody.accept(Buffer.buffer(bytes));
+            }
+
+            @Override
+            public void refused(Problem why) {
+                onRefused.accept(why);
+            }
+        };
+        new BodyCollector(this, new BodyLimit((int) bytesMax, room), receiver).begin(Optional.empty());
+    }
+
+    /** Passes the body on if the request is to be executed. */
+    void guard(byte[] body, BodyCollector.Receiver receiver) {
+        Caller caller = HttpGate.callerOf(connection()).orElseThrow();
+        String head = Stream.ofNullable(query())
+                .flatMap(query -> Stream.of(query.split("&", -1)))
+                .filter(parameter -> !parameter.startsWith(Credentials.TOKEN + "="))
+                .sorted()
+                .collect(Collectors.joining(
+                        "&", "", " " + EntityTags.condition(this).orElse("")));
+        boolean isLines = MediaTypes.isLines(this);
+        then(
+                heavy.run(body.length, () -> new RequestPrint(use, key, head, body, isLines)),
+                print -> new KeyClaim(caller, print, body, receiver).begin());
+    }
+
+    private <T> void then(Future<T> step, Consumer<T> next) {
+        step.onSuccess(result -> Responder.attempt(held, () -> next.accept(result)))
+                .onFailure(bug -> Responder.fail(held, bug));
+    }
+
+    /** The steps of a request whose body has arrived. */
+    private final class KeyClaim {
+        private final Caller caller;
+        private final RequestPrint print;
+        private final byte[] body;
+        private final BodyCollector.Receiver receiver;
+        private final String secret;
+
+        KeyClaim(Caller caller, RequestPrint print, byte[] body, BodyCollector.Receiver receiver) {
+            this.caller = caller;
+            this.print = print;
+            this.body = body;
+            this.receiver = receiver;
+            // An answer opens only with the same rights. An API key, which no node stores, hides it in backups.
+            Principal sender = caller.principal();
+            String apiKey = sender.kind() == Principal.Kind.KEY ? getHeader(HttpHeaders.AUTHORIZATION) : "";
+            this.secret = sender.grants().stream()
+                    .map(grant -> grant.system() + ":" + grant.action().word() + ":" + grant.prefix())
+                    .sorted()
+                    .collect(Collectors.joining("\n", key + "\n" + apiKey + "\n", ""));
+        }
+
+        void begin() {
+            String name = String.join("\n", caller.principal().user().orElse(""), method().name(), path(), key);
+            var attempt = new KeyNote.KeyAttempt(
+                    ThreadLocalRandom.current().nextLong(), System.currentTimeMillis(), print.hashes());
+            claim(new KeyNote(Hashes.ofTenantText(caller.tenant(), name), 0, KeyState.BEGUN, attempt, List.of()), true);
+        }
+
+        private void claim(KeyNote claim, boolean isFirst) {
+            then(submit(claim), answer -> {
+                if (answer instanceof Answer.Accepted accepted) {
+                    String last =
+                            JsonWriter.write(accepted.document()).toJsonObject().getString(KeyNote.MEMBER);
+                    follow(claim, KeyNote.parse(last), isFirst);
+                } else if (answer.equals(FormatFeature.TOO_NEW)) {
+                    receiver.body(body);
+                } else if (Problem.statusOf(answer) == Unavailable.Reason.STORAGE_FULL.status()
+                        && claim.number() != KeyNote.PEEK) {
+                    // A full node obeys the keys that it has, and must not refuse the requests that free it.
+                    claim(claim.at(KeyNote.PEEK), isFirst);
+                } else {
+                    receiver.refused(Problem.of(answer));
+                }
+            });
+        }
+
+        private void follow(KeyNote claim, KeyNote last, boolean isFirst) {
+            boolean isOwn = last.equals(claim);
+            KeyVerdict verdict = isOwn ? KeyVerdict.CLAIM : use.judge(last, claim.attempt());
+            switch (verdict) {
+                case CLAIM -> {
+                    if (claim.number() == KeyNote.PEEK) {
+                        receiver.body(body);
+                    } else if (isOwn) {
+                        // A signal desk answers outside of any context.
+                        beforeEnd = sent -> Future.<Void>future(
+                                        inContext -> context().runOnContext(inContext::complete))
+                                .compose(any -> end(claim, KeptAnswer.of(held, sent), isFirst));
+                        receiver.body(body);
+                    } else {
+                        claim(claim.at(last.number() + 1), last.state() == KeyState.FREE);
+                    }
+                }
+                case PASS -> receiver.body(body);
+                case REPLAY -> then(heavy.run(last.bytes(), () -> KeptAnswer.decrypt(last, secret)), this::replay);
+                case MISMATCH -> receiver.refused(mismatch(last));
+                case WAIT -> receiver.refused(RUNNING);
+                case LOST -> receiver.refused(INTERRUPTED);
+            }
+        }
+
+        private Problem mismatch(KeyNote first) {
+            return new Problem(
+                    ProblemKind.IDEMPOTENCY_MISMATCH,
+                    "another request to this path has this Idempotency-Key: use a new key",
+                    out -> out.texts(
+                            "differs", print.differences(first.attempt().request())),
+                    0);
+        }
+
+        private void replay(Optional<KeptAnswer> kept) {
+            if (caller.isValid()) {
+                kept.ifPresentOrElse(answer -> answer.replay(held), () -> receiver.refused(NOT_KEPT));
+            } else {
+                receiver.refused(Gate.ENDED);
+            }
+        }
+
+        private Future<?> end(KeyNote claim, KeptAnswer answer, boolean isFirst) {
+            KeyState state = use.after(answer.status(), answer.body().toString(ISO_8859_1), isFirst);
+            return switch (state) {
+                case BEGUN -> Future.succeededFuture();
+                case FREE, UNDECIDED -> note(claim.ended(state, List.of()), NOTE_RETRIES);
+                case ANSWERED ->
+                    heavy.run(answer.body().length(), () -> answer.encrypt(claim, secret))
+                            .compose(lines -> note(claim.ended(state, lines), NOTE_RETRIES))
+                            .onFailure(InternalErrors.HTTP::add);
+            };
+        }
+
+        /** The client waits for the first try only. */
+        private Future<Answer> note(KeyNote end, int retries) {
+            return submit(end).compose(answer -> {
+                if (answer instanceof Malformed && !end.answer().isEmpty()) {
+                    // Small log segments take less than the usual maximum.
+                    return note(new KeyNote(end.key(), end.number(), end.state(), end.attempt(), List.of()), retries);
+                }
+                if (answer instanceof Unavailable && retries > 0) {
+                    context().owner().setTimer(NOTE_PAUSE_MILLIS, timer -> note(end, retries - 1));
+                }
+                return Future.succeededFuture(answer);
+            });
+        }
+
+        private Future<Answer> submit(KeyNote note) {
+            var verb =
+                    new Verb.Submit<Rows<long[]>>(Result.of(), any -> Read.good(new Verb.Intent<>(note.route(), note)));
+            Request empty = new BatchContext(caller, List.of(), Optional.empty(), Optional.empty()).request(service);
+            return Future.future(
+                    done -> service.call(IdempotencyFeature.ONLY, verb, empty, reply -> done.complete(reply.answer())));
+        }
+    }
+}
