@@ -1,21 +1,21 @@
 package io.windlass.server.replica;
 
-import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.Map;
-import io.windlass.kernel.placement.Placement;
-import io.windlass.kernel.placement.NodeReport;
-import io.windlass.kernel.placement.PlacementSettings;
 import static io.windlass.server.replica.PreferredLeader.PEACE_LOOKS;
 import static io.windlass.server.replica.PreferredLeader.STEADY_LOOKS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.placement.ClusterView;
+import io.windlass.kernel.placement.NodeReport;
+import io.windlass.kernel.placement.Placement;
+import io.windlass.kernel.placement.PlacementSettings;
+import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -72,8 +72,8 @@ class PreferredLeaderTest {
     void moneyReturnsToTheSharedLeaderSoonAfterAnElection() {
         var settings = new PlacementSettings("a", "", "", "", NODES, 0, 1, List.of());
         var none = new TreeSet<Integer>();
-        var leads = new TreeMap<>(Map.of(1, new Lead(1, NODES, new TreeMap<>())));
-        var report = new NodeReport(settings, 5, "", 0, none, none, leads, none, none, false);
+        var leads = new TreeMap<>(Map.of(1, new Lead(1, NODES, new TreeMap<>(), new TreeSet<>())));
+        var report = new NodeReport(settings, 5, "", 0, none, none, leads, none, none, false, none);
         var view = new ClusterView(Placement.NONE, new TreeMap<>(Map.of("a", report)));
         PreferredLeader third = of(3);
         third.look(START.following(Optional.of("a")), view, 5);

@@ -5,13 +5,14 @@ import io.windlass.kernel.raft.replica.ReplicaPlacement.Lead;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -25,7 +26,7 @@ public final class ClusterView {
 
     private final Placement placement;
     private final SortedMap<String, NodeReport> reports;
-    private final Map<Integer, String> leaders = new HashMap<>();
+    private final NavigableMap<Integer, String> leaders = new TreeMap<>();
 
     public ClusterView(Placement placement, SortedMap<String, NodeReport> reports) {
         this.placement = placement;
@@ -61,7 +62,19 @@ public final class ClusterView {
         return Optional.ofNullable(leaders.get(partition));
     }
 
-    /** The report of that leader. */
+    /** The partitions that have such a node. */
+    SortedSet<Integer> led() {
+        return leaders.navigableKeySet();
+    }
+
+    /** Whether most nodes are up and none of them knows a leader, so that the partition is down for all alike. */
+    public boolean isDown(int partition) {
+        return reports.values().stream()
+                .allMatch(one -> reports.size() > one.settings().nodes().size() / 2
+                        && !one.led().contains(partition));
+    }
+
+    /** The report of a partition's leader. */
     public Optional<Lead> lead(int partition) {
         return leader(partition).map(node -> reports.get(node).leads().get(partition));
     }
@@ -148,11 +161,12 @@ public final class ClusterView {
         return moves;
     }
 
-    /** Whether a node is up, and its replica votes, keeps up and has a disk as good as the others'. */
+    /** Whether a node is up, has a replica that it does not call sick, and is in sync as the leader sees it. */
     public boolean isSound(int partition, String node) {
         return isUp(node)
                 && reports.get(node).held().contains(partition)
-                && !reports.get(node).sick().contains(partition);
+                && !reports.get(node).sick().contains(partition)
+                && lead(partition).filter(lead -> lead.lagging().contains(node)).isEmpty();
     }
 
     /** Whether a partition has a leader, and most of its voters are sound and on other nodes than {@code node}. */
@@ -182,19 +196,21 @@ public final class ClusterView {
         return due.stream().filter(node -> !isSound(partition, node)).sorted().toList();
     }
 
-    /** The number of partitions with fewer sound replicas than they should have. */
+    /** The number of partitions with too few sound replicas. The placement's own group counts only if no other does. */
     public long underReplicated(List<Integer> unplaced, List<String> all) {
         if (!isPlaced()) {
             return unplaced.stream()
                     .filter(partition -> !missing(partition, all).isEmpty())
                     .count();
         }
-        return placement.partitions().entrySet().stream()
+        List<Integer> lacking = placement.partitions().entrySet().stream()
                 .filter(one -> replicas(one.getKey()).stream()
                                 .filter(node -> isSwitchedOff(one.getKey()) ? isUp(node) : isSound(one.getKey(), node))
                                 .count()
                         < Math.max(placement.replicas(), one.getValue().target().size()))
-                .count();
+                .map(Map.Entry::getKey)
+                .toList();
+        return lacking.size() > 1 && lacking.contains(Placement.OWN_GROUP) ? lacking.size() - 1 : lacking.size();
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param sick the held partitions whose groups cannot count on its replica; 0.3.0 reports none
  * @param busy the partitions whose lead has filled their event loop; 0.4.0 reports none
  * @param isResting whether it has lately been asked to hand over its leads
+ * @param led the partitions whose leader reports to it; 0.4.0 reports none
  */
 public record NodeReport(
         PlacementSettings settings,
@@ -34,7 +35,8 @@ public record NodeReport(
         SortedMap<Integer, Lead> leads,
         SortedSet<Integer> sick,
         SortedSet<Integer> busy,
-        boolean isResting) {
+        boolean isResting,
+        SortedSet<Integer> led) {
     /** Whether it has a partition other than the placement's own. */
     boolean hasData() {
         return !held.isEmpty() && held.last() != Placement.OWN_GROUP;
@@ -68,7 +70,9 @@ public record NodeReport(
         sick.forEach(sink::u16);
         sink.u16(busy.size());
         busy.forEach(sink::u16);
-        sink.u8(isResting ? 1 : 0);
+        sink.u8(isResting ? 1 : 0).u16(led.size());
+        led.forEach(sink::u16);
+        leads.values().forEach(lead -> write(sink, List.copyOf(lead.lagging())));
     }
 
     static NodeReport read(Source source) {
@@ -90,7 +94,7 @@ public record NodeReport(
         SortedMap<Integer, Lead> leads = new TreeMap<>();
         for (int left = source.u16(); left > 0; left--) {
             int partition = source.u16();
-            Lead lead = new Lead(source.u32(), names(source), new TreeMap<>());
+            Lead lead = new Lead(source.u32(), names(source), new TreeMap<>(), new TreeSet<>());
             for (int learners = source.u8(); learners > 0; learners--) {
                 lead.learners().put(source.text(), source.u8());
             }
@@ -99,7 +103,12 @@ public record NodeReport(
         SortedSet<Integer> sick = new TreeSet<>(source.remaining() > 0 ? numbers(source) : List.of());
         SortedSet<Integer> busy = new TreeSet<>(source.remaining() > 0 ? numbers(source) : List.of());
         boolean isResting = source.remaining() > 0 && source.u8() == 1;
-        return new NodeReport(settings, format, cluster, placement, held, filling, leads, sick, busy, isResting);
+        SortedSet<Integer> led = new TreeSet<>();
+        if (source.remaining() > 0) {
+            led.addAll(numbers(source));
+            leads.values().forEach(lead -> lead.lagging().addAll(names(source)));
+        }
+        return new NodeReport(settings, format, cluster, placement, held, filling, leads, sick, busy, isResting, led);
     }
 
     private static void write(Sink sink, List<String> names) {

@@ -240,7 +240,8 @@ public final class PlacementAgent {
                 leads,
                 sick,
                 busy,
-                restsUntilNanos - world.clock().monotonicNanos() > 0);
+                restsUntilNanos - world.clock().monotonicNanos() > 0,
+                view.led());
     }
 
     private void startReplicas() {

@@ -198,6 +198,7 @@ final class Membership {
         return List.of(
                 leadership.term(),
                 node.getEffectiveMembers().getLogIndex(),
+                laggards.inSync(),
                 settings.placement().wanted());
     }
 
@@ -207,7 +208,7 @@ final class Membership {
             return;
         }
         inspect(node, report -> {
-            Lead lead = MemberProgress.describe(report);
+            Lead lead = MemberProgress.describe(report, laggards.inSync());
             settings.placement().leads(Optional.of(lead));
             if (report.getStatus() == RaftNodeStatus.ACTIVE) {
                 settings.placement().wanted().ifPresent(wanted -> shed(node, report, wanted, lead));

@@ -33,7 +33,7 @@ final class RaftMember {
     /** Limits holding an append to a fifth of the leader timeout. */
     private static final int HOLDS_MAX = 50;
 
-    /** The lag, in entries, beyond which a member counts as missing. */
+    /** The lag, in entries, beyond which a member reports itself sick: a leader of 0.4.0 does not rate it. */
     private static final int LAG_MAX = 1_000;
 
     private final Library library;
@@ -185,6 +185,7 @@ final class RaftMember {
     }
 
     private void checkHealth() {
+        laggards.expect(appliedIndex());
         library.disk().damaged(library.settings().placement().isDamaged());
         if (clocks.isWrong(library.settings().node())) {
             handOver(Optional.empty());

@@ -61,9 +61,9 @@ class ClusterMemoryTest {
         up("a", 1_000, Map.of(1, 50));
         up("b", 100, Map.of());
         reports.remove("b");
-        reports.get("a").leads().put(1, new Lead(1, List.of("a", "b"), new TreeMap<>()));
+        reports.get("a").leads().put(1, new Lead(1, List.of("a", "b"), new TreeMap<>(), new TreeSet<>()));
         assertEquals(new FreeMemory("b", 50 * MB), seen().elsewhere(1));
-        reports.get("a").leads().put(1, new Lead(1, List.of("a"), new TreeMap<>()));
+        reports.get("a").leads().put(1, new Lead(1, List.of("a"), new TreeMap<>(), new TreeSet<>()));
         assertEquals(FreeMemory.UNLIMITED, seen().elsewhere(1));
     }
 
@@ -188,7 +188,8 @@ class ClusterMemoryTest {
                         new TreeMap<>(),
                         new TreeSet<>(),
                         new TreeSet<>(),
-                        false));
+                        false,
+                        new TreeSet<>()));
     }
 
     private void place(int partition, String nodes, String target) {

@@ -29,7 +29,7 @@ class SharedLeadTest {
         var settings = new PlacementSettings("a", "", "", "", NODES, 0, 1, List.of());
         var held = new TreeSet<>(List.of(partition));
         Sink sink = new Sink(256);
-        new NodeReport(settings, 5, "", 0, held, new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), held, true)
+        new NodeReport(settings, 5, "", 0, held, new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), held, true, held)
                 .write(sink);
         NodeReport received = NodeReport.read(new Source(sink.toBytes()));
         return new SharedLead(new ClusterView(Placement.NONE, new TreeMap<>(Map.of("a", received))), NODES);

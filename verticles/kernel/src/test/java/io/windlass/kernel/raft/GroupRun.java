@@ -26,6 +26,7 @@ final class GroupRun {
     private final Map<String, SimulatedDisk> disks = new TreeMap<>();
     private final Map<String, MemberRun> members = new TreeMap<>();
     private final Set<String> cut = new HashSet<>();
+    private Set<String> lagging = Set.of();
     private long latencyNanos = 100_000;
     private double jitter;
     private int timeoutMillis = ReplicaLink.TIMEOUT_MILLIS;
@@ -61,7 +62,7 @@ final class GroupRun {
     /** Starts a node on its disk. */
     MemberRun start(String name) {
         disks.get(name).restart();
-        RaftSettings settings = new RaftSettings(name, names, log(), snapshotInterval, () -> wanted);
+        RaftSettings settings = new RaftSettings(name, names, log(), snapshotInterval, new Reports());
         MemberRun run = new MemberRun(time, disks.get(name), random::nextLong, new Wire(name), settings);
         members.put(name, run);
         run.start();
@@ -182,6 +183,23 @@ final class GroupRun {
         boolean alike = time.until(() -> members.values().stream().allMatch(m -> m.committed() >= most), 10_000);
         if (!alike) {
             throw new AssertionError("they stay apart: " + members);
+        }
+    }
+
+    /** The nodes that are out of sync in the newest report of a leader. */
+    Set<String> lagging() {
+        return lagging;
+    }
+
+    private final class Reports implements ReplicaPlacement {
+        @Override
+        public Optional<Wanted> wanted() {
+            return wanted;
+        }
+
+        @Override
+        public void leads(Optional<Lead> lead) {
+            lead.ifPresent(known -> lagging = known.lagging());
         }
     }
 

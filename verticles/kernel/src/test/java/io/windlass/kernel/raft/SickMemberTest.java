@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,5 +74,21 @@ class SickMemberTest {
 
         assertTrue(group.time().until(stale::hasFailed, 2_000));
         assertTrue(stale.toString().contains("acknowledged entries are missing"), stale::toString);
+    }
+
+    @Test
+    void theLeaderReportsAFollowerThatStaysSilentUntilItHasCaughtUp() {
+        String silent = group.follower();
+        group.time().pass(10_000);
+        group.cut(silent);
+        group.commit();
+        group.time().pass(3_000);
+        assertEquals(Set.of(), group.lagging());
+
+        group.time().pass(2_000);
+        assertEquals(Set.of(silent), group.lagging());
+
+        group.heal();
+        assertTrue(group.time().until(() -> group.lagging().isEmpty(), 2_000));
     }
 }

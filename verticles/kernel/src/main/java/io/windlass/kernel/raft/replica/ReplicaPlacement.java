@@ -3,6 +3,7 @@ package io.windlass.kernel.raft.replica;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * The placement of a partition, as one replica sees it. It may be stale: it says which changes of
@@ -51,8 +52,9 @@ public interface ReplicaPlacement {
      *
      * @param voters the nodes with a voting member
      * @param learners the other members' nodes, with the percentage of the entries that each has
+     * @param lagging the nodes whose members do not answer it, or do not keep up; 0.4.0 reports none
      */
-    record Lead(int term, List<String> voters, SortedMap<String, Integer> learners) {
+    record Lead(int term, List<String> voters, SortedMap<String, Integer> learners, SortedSet<String> lagging) {
         /** Whether a node has a member, with or without a vote. */
         public boolean has(String node) {
             return voters.contains(node) || learners.containsKey(node);
