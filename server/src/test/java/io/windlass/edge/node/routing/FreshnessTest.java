@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
@@ -34,7 +35,7 @@ class FreshnessTest {
             CompletableFuture<Got> byHeader = late.startGet(ALICE, "Windlass-Position", "7:1, " + position);
             CompletableFuture<Got> scan = startGet(late, TRIAL + "?position=" + position);
             // then
-            late.get(ALICE).expect(404);
+            late.get(TRIAL).expect(200);
             late.get(ALICE + "?consistency=eventual&position=" + position).expect(404);
             assertFalse(byField.isDone() || byHeader.isDone() || scan.isDone());
             cluster.group(1).catchUp("b");
@@ -59,6 +60,21 @@ class FreshnessTest {
             // then
             strong.join().expect(200);
             scan.join().expect(200).has("/partitions/0/currencies/0/accounts", "1");
+        }
+    }
+
+    @Test
+    void aLateReplicaDeniesNothingThatWasAcknowledged() throws Exception {
+        try (JoinedCluster cluster = new JoinedCluster(directory, 1)) {
+            Client late = cluster.node("b").client();
+            openAlice(cluster);
+
+            CompletableFuture<Got> read = startGet(late, ALICE);
+            Await.until(() -> read.isDone() || cluster.group(1).isAsking("b"));
+            cluster.group(1).catchUp("b");
+
+            read.join().expect(200);
+            late.get("/v1/accounts/nobody").expect(404);
         }
     }
 

@@ -2,7 +2,9 @@ package io.windlass.edge.node.routing;
 
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -97,18 +99,29 @@ record CallRun<S>(
         }
     }
 
-    /** A position may come from a replica that is ahead of this one, so a strong read confirms that it is unknown. */
     private void read(BiConsumer<Freshness, ReplyWay<Reply>> query, ReplyWay<Reply> way) {
         Freshness freshness = Freshness.of(request);
         query.accept(freshness, callers().home(reply -> {
-            if (!freshness.isStrong()
-                    && reply.answer() instanceof Malformed why
-                    && why.code().equals(Malformed.UNKNOWN_POSITION)) {
+            if (!freshness.isStrong() && needsConfirmation(reply.answer(), freshness)) {
                 way.attempt(() -> query.accept(Freshness.NEWEST, way));
             } else {
                 way.accept(reply);
             }
         }));
+    }
+
+    /**
+     * Other replicas may be ahead of this one, so a strong read confirms that a position is unknown. It also confirms a
+     * 404 about money, since a client that believes it pays again.
+     */
+    private boolean needsConfirmation(Answer answer, Freshness freshness) {
+        if (answer instanceof Rejected rejected) {
+            return rejected.rejection().status() == 404
+                    && freshness.consistency() == Freshness.Consistency.SESSION
+                    && feature.group().equals("money")
+                    && submissions.groups().of(feature).stream().anyMatch(PartitionVerticle::hasPeers);
+        }
+        return answer instanceof Malformed why && why.code().equals(Malformed.UNKNOWN_POSITION);
     }
 
     private void relay(Reply elsewhere, Consumer<Reply> then) {
