@@ -1,5 +1,6 @@
 package io.windlass.server;
 
+import io.windlass.edge.access.KeyLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.windlass.edge.access.Callers;
@@ -33,6 +34,7 @@ final class NodeInfo implements NodeStatus {
     private final String nodeId;
     private final Document limits;
     private final NodeService service;
+    private final KeyLog keys;
     private final NodePartitions partitions;
     private final DataGuard data;
     private final Upgrade upgrade;
@@ -62,6 +64,7 @@ final class NodeInfo implements NodeStatus {
             fixed.write(out);
         };
         this.service = service;
+        this.keys = callers.log();
         this.upgrade = upgrade;
         this.cluster = new ClusterAdmin(
                 config,
@@ -172,7 +175,11 @@ final class NodeInfo implements NodeStatus {
                     .orElse(service.isOpen() ? "groups other than money are starting" : data.waitsFor());
             return Optional.of(new Unavailable(Reason.STARTING, why));
         }
-        return partitions.trouble().map(why -> new Unavailable(Reason.NO_LEADER, why));
+        return partitions
+                .trouble()
+                .map(why -> new Unavailable(Reason.NO_LEADER, why))
+                .or(() -> Optional.of(Unavailable.OUT_OF_SYNC)
+                        .filter(any -> keys.isStale()));
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class NodePartitions {
         follow();
         adviser.look();
         if (founded.containsKey(GroupKind.MONEY) && founded.get(GroupKind.MONEY).succeeded()) {
-            all.values().forEach(NodePartition::share);
+            all.values().forEach(partition -> partition.share(config.peers().timeoutMillis()));
         }
     }
 
@@ -343,6 +343,7 @@ public final class NodePartitions {
     /** The node that leads a partition, by the replica here or else by the reports. Any thread. */
     public Optional<String> leader(int number) {
         return Optional.ofNullable(all.get(number))
+                .filter(partition -> !partition.verticle().staleness().isStale())
                 .flatMap(NodePartition::replica)
                 .flatMap(replica -> replica.watch().standing().leader())
                 .or(() -> cluster().isPlaced() ? cluster().leader(number) : Optional.empty());

@@ -224,7 +224,12 @@ public final class NodePartition {
                 .or(() -> leaderless.size() > all.size() / 2
                         ? Optional.of(
                                 ReplicaStatus.atStart(leaderless.get(0).number).trouble())
-                        : Optional.empty());
+                        : Optional.empty())
+                .or(() -> all.stream()
+                        .filter(one -> one.verticle.isLocal()
+                                && one.verticle.staleness().isCutOff())
+                        .map(one -> "partition " + one.number + " is out of sync here: check the disk and the network")
+                        .findFirst());
     }
 
     /** A replica that moves in is no trouble. */
@@ -244,7 +249,15 @@ public final class NodePartition {
     }
 
     /** Call once a second. */
-    public void share() {
+    public void share(int leaderTimeoutMillis) {
+        // An only replica misses nothing, and one that still starts serves nobody.
+        if (!verticle.hasPeers() || (verticle.isLocal() && !hasCaughtUp)) {
+            verticle.staleness().confirm();
+        }
+        verticle.staleness().tick(leaderTimeoutMillis, view.isDown(number));
+        if (verticle.staleness().isStale()) {
+            verticle.send(verticle.watches()::committed);
+        }
         replica.filter(own -> own.watch().damage().isPresent() && view.worksWithout(number, node))
                 .ifPresent(HostedPartition::stopIfDamaged);
         replica.ifPresent(own -> own.share(view));

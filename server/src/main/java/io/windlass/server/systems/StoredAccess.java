@@ -59,6 +59,11 @@ final class StoredAccess implements KeyLog {
     }
 
     @Override
+    public boolean isStale() {
+        return service.isCutOff(feature);
+    }
+
+    @Override
     public UserTable users() {
         return Optional.ofNullable(service.shared(UserTable.class)).orElse(UserTable.EMPTY);
     }

@@ -28,6 +28,10 @@ final class OpenSocket implements WebSocket.Listener {
     void ask(String message, String expected) {
         messages.clear();
         socket.sendText(message, true).join();
+        await(expected);
+    }
+
+    void await(String expected) {
         Await.until(messages::toString, all -> all.contains(expected));
     }
 

@@ -17,8 +17,9 @@ public final class Caller {
      *
      * @param token the text of the token; empty for a key
      * @param isInForce whether the key behind them is unchanged
+     * @param source the log that can end them; {@link KeyLog#NONE} for a key of the settings
      */
-    record Lease(String token, long expiresAtMillis, BooleanSupplier isInForce) {}
+    record Lease(String token, long expiresAtMillis, BooleanSupplier isInForce, KeyLog source) {}
 
     Caller(Principal principal, Quota quota, AllowedPaths reach, AuditTrail trail, Lease lease) {
         this.principal = principal;
@@ -35,7 +36,7 @@ public final class Caller {
                 Quota.UNLIMITED,
                 AllowedPaths.ANYWHERE,
                 AuditTrail.NONE,
-                new Lease("", Principal.NEVER, () -> true));
+                new Lease("", Principal.NEVER, () -> true, KeyLog.NONE));
     }
 
     /** Its tenant and rights. */
@@ -64,9 +65,19 @@ public final class Caller {
     }
 
     /**
-     * Whether its credentials still hold. A connection asks for each request, and while it is idle.
+     * Whether its credentials are known to hold. A connection asks for each request, and while it is idle.
      */
     public boolean isValid() {
+        return isInForce() && !isInDoubt();
+    }
+
+    /** Whether this node may have missed the end of its credentials. The client should then try another node. */
+    public boolean isInDoubt() {
+        return lease.source.isStale();
+    }
+
+    /** Whether this node knows of no end of its credentials. */
+    public boolean isInForce() {
         Lease now = lease;
         return (now.expiresAtMillis == Principal.NEVER || System.currentTimeMillis() < now.expiresAtMillis)
                 && now.isInForce.getAsBoolean();

@@ -73,9 +73,9 @@ public final class Callers {
         return keys.isOpen();
     }
 
-    /** Whether the keys on the log are known. Before that, unknown credentials may be valid. */
+    /** Whether the keys on the log are known and current. Otherwise unknown credentials may be valid. */
     public boolean isReady() {
-        return log.ring().isPresent();
+        return log.ring().isPresent() && !log.isStale();
     }
 
     public KeyLog log() {
@@ -100,16 +100,19 @@ public final class Callers {
                 ofStrangers,
                 AllowedPaths.ANYWHERE,
                 log,
-                new Caller.Lease("", Principal.NEVER, () -> isOpen == isOpen()));
+                new Caller.Lease("", Principal.NEVER, () -> isOpen == isOpen(), KeyLog.NONE));
     }
 
-    /** Authenticates a request; empty if its credentials are invalid, or needed and missing. */
+    /**
+     * Authenticates a request; empty if its credentials are invalid, or needed and missing. The caller may be
+     * {@link Caller#isInDoubt in doubt}.
+     */
     public Optional<Caller> find(Credentials credentials) {
         if (credentials.token().isPresent()) {
             return ofToken(credentials.token().get());
         }
         String secret = credentials.secret().orElse("");
-        return credentials.hasToken() ? ofToken(secret).or(this::ifOpen) : ofKey(secret);
+        return credentials.hasToken() ? ofToken(secret).or(this::ifOpen) : lastKnown(secret);
     }
 
     /** Says why {@link #find} has refused {@code credentials}. */
@@ -127,8 +130,12 @@ public final class Callers {
                         + " its signature: get another one");
     }
 
-    /** Authenticates a key; empty if it is invalid and the node needs one. */
+    /** Authenticates a key; empty if it is in doubt, or invalid while the node needs one. */
     public Optional<Caller> ofKey(String text) {
+        return lastKnown(text).filter(caller -> !caller.isInDoubt());
+    }
+
+    private Optional<Caller> lastKnown(String text) {
         return KeySecret.read(text).flatMap(this::of).or(this::ifOpen);
     }
 
@@ -144,8 +151,9 @@ public final class Callers {
     }
 
     private Optional<Caller> caller(KeyTable.Entry key, Principal principal, AllowedPaths reach, String token) {
-        Caller.Lease lease = new Caller.Lease(token, principal.expiresAtMillis(), () -> keys.has(key));
-        return Optional.of(new Caller(principal, key.quota, reach, log, lease)).filter(Caller::isValid);
+        Caller.Lease lease = new Caller.Lease(
+                token, principal.expiresAtMillis(), () -> keys.has(key), key.isStored ? log : KeyLog.NONE);
+        return Optional.of(new Caller(principal, key.quota, reach, log, lease)).filter(Caller::isInForce);
     }
 
     /** Authenticates a page token or a JWT; empty if it is forged or has ended. */
@@ -169,8 +177,8 @@ public final class Callers {
             Principal user, AllowedPaths reach, String token, LongSupplier issuedAtMillis, BooleanSupplier hasKey) {
         EndUsers.Person person = users.of(user.tenant(), user.user().orElseThrow());
         Caller.Lease lease = new Caller.Lease(
-                token, user.expiresAtMillis(), () -> hasKey.getAsBoolean() && person.isSignedIn(issuedAtMillis));
-        return Optional.of(new Caller(user, person, reach, log, lease)).filter(Caller::isValid);
+                token, user.expiresAtMillis(), () -> hasKey.getAsBoolean() && person.isSignedIn(issuedAtMillis), log);
+        return Optional.of(new Caller(user, person, reach, log, lease)).filter(Caller::isInForce);
     }
 
     /**
@@ -218,6 +226,6 @@ public final class Callers {
 
     /** Whether {@code operator}, who has the scope {@code operate}, may run the cluster. */
     public boolean mayRunCluster(Principal operator) {
-        return operator.isOwner() || isLegacy || (isReady() && !keys.hasOwner(System.currentTimeMillis()));
+        return operator.isOwner() || isLegacy || (log.ring().isPresent() && !keys.hasOwner(System.currentTimeMillis()));
     }
 }

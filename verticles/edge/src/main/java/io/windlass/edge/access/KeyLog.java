@@ -36,6 +36,11 @@ public interface KeyLog extends AuditTrail {
     /** Gives the cluster a secret for tokens unless it has one; answers on the calling loop. */
     void setTokenSecret(Consumer<Answer> onAnswer);
 
+    /** Whether the node has long been cut off, so that it may have missed new keys, revocations and sign-outs. */
+    default boolean isStale() {
+        return false;
+    }
+
     /** The reason why {@link #ring} is empty. */
     default String outage() {
         return "";

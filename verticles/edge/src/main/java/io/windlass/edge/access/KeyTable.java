@@ -18,8 +18,10 @@ final class KeyTable {
     static final class Entry {
         final ApiKey key;
         final Quota quota;
+        final boolean isStored;
 
-        private Entry(ApiKey key, Quota quota) {
+        private Entry(ApiKey key, Quota quota, boolean isStored) {
+            this.isStored = isStored;
             this.key = key;
             this.quota = quota;
         }
@@ -81,7 +83,9 @@ final class KeyTable {
         Map<String, Entry> entries = new HashMap<>();
         Stream.concat(ring.keys().stream().map(ApiKey::of), configured.stream()).forEach(key -> {
             Entry old = before.get(key.id());
-            entries.put(key.id(), old != null && old.key.equals(key) ? old : new Entry(key, quotas.get()));
+            entries.put(
+                    key.id(),
+                    old != null && old.key.equals(key) ? old : new Entry(key, quotas.get(), !configured.contains(key)));
         });
         return new Version(List.copyOf(configured), ring, entries);
     }

@@ -74,8 +74,16 @@ final class Session implements FrameSplitter.Receiver {
 
     /** The reason to end the connection, if its key has expired or was deleted. */
     Optional<Breach> ended() {
-        return greeted.filter(caller -> !caller.isValid())
-                .flatMap(caller -> breach(ProtocolError.UNAUTHORIZED, Gate.ENDED.detail()));
+        return greeted.filter(caller -> !caller.isValid()).flatMap(this::dismiss);
+    }
+
+    /** A key that is only in doubt gets a plain close, after which a client tries another node. */
+    private Optional<Breach> dismiss(Caller caller) {
+        if (caller.isInForce()) {
+            line.end();
+            return Optional.empty();
+        }
+        return breach(ProtocolError.UNAUTHORIZED, Gate.ENDED.detail());
     }
 
     /** The number of requests without an answer. */
@@ -163,7 +171,7 @@ final class Session implements FrameSplitter.Receiver {
 
     private Optional<Breach> request(Caller caller, FrameHeader header, ByteBuf payload) {
         if (!caller.isValid()) {
-            return ended();
+            return dismiss(caller);
         }
         if (header.tenant() != caller.tenant()) {
             return breach(

@@ -1,6 +1,7 @@
 package io.windlass.edge.request;
 
 import io.windlass.edge.access.Caller;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Permission;
 import java.util.Optional;
 
@@ -10,9 +11,17 @@ public final class Gate {
     public static final Problem ENDED =
             Problem.of(ProblemKind.UNAUTHENTICATED, "the key or token has expired or was deleted");
 
+    /** The answer to a caller that is {@link Caller#isInDoubt in doubt}. */
+    public static final Problem IN_DOUBT = Problem.of(Unavailable.OUT_OF_SYNC);
+
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private Gate() {}
+
+    /** The answer to a caller that is no longer {@link Caller#isValid valid}. */
+    public static Problem invalid(Caller caller) {
+        return caller.isInForce() ? IN_DOUBT : ENDED;
+    }
 
     /** Returns a problem if the caller's token does not cover {@code path} and {@code query}. */
     public static Optional<Problem> refuse(Caller caller, String path, String query) {

@@ -29,6 +29,10 @@ public record Unavailable(Reason reason, String detail) implements Answer {
     public static final Unavailable SPLITTING =
             new Unavailable(Reason.OVERLOADED, "the partition is splitting: send the same request again");
 
+    /** The answer of a node that no leader has confirmed for long. */
+    public static final Unavailable OUT_OF_SYNC =
+            new Unavailable(Reason.REPLICA_BEHIND, "this node is out of sync with its cluster: ask another node");
+
     /** The answer to a request that needs a damaged file, which the message of {@code cause} names. */
     public static Unavailable unreadable(Throwable cause) {
         return new Unavailable(Reason.REPLICA_BEHIND, "a file cannot be read: " + cause.getMessage());

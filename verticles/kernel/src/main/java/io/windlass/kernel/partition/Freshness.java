@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The consistency that a read requires.
  *
  * @param consistency the consistency level
- * @param seen the positions that the reader has seen; used for {@link Consistency#SESSION} only
+ * @param seen the positions that the reader has seen
  */
 public record Freshness(Consistency consistency, List<Position> seen) {
     /** Accepts the present rows of this replica. */
@@ -80,9 +80,10 @@ public record Freshness(Consistency consistency, List<Position> seen) {
 
     /** Reads the freshness that a request asks for. */
     public static Freshness of(Request request) {
-        return new Freshness(
-                request.find(CONSISTENCY).orElse(Consistency.SESSION),
-                request.find(SEEN).orElse(List.of()));
+        Consistency wanted = request.find(CONSISTENCY).orElse(Consistency.SESSION);
+        return wanted == Consistency.EVENTUAL
+                ? ANY
+                : new Freshness(wanted, request.find(SEEN).orElse(List.of()));
     }
 
     /** The freshness of a later read of the same request, which may go to another replica. */
@@ -90,11 +91,8 @@ public record Freshness(Consistency consistency, List<Position> seen) {
         return isStrong() || positions.isEmpty()
                 ? this
                 : new Freshness(
-                        Consistency.SESSION,
-                        consistency == Consistency.SESSION
-                                ? Stream.concat(seen.stream(), positions.stream())
-                                        .toList()
-                                : positions);
+                        consistency,
+                        Stream.concat(seen.stream(), positions.stream()).toList());
     }
 
     /** Whether the read needs confirmation from the replication group. */
@@ -105,14 +103,12 @@ public record Freshness(Consistency consistency, List<Position> seen) {
     /** The newest event of a partition that the read must see, 0 if any state will do. */
     public long sequence(int partition) {
         long newest = 0;
-        if (consistency == Consistency.SESSION) {
-            for (Position position : seen) {
-                if (Lineage.descends(partition, position.partition())) {
-                    newest = Math.max(newest, position.sequence());
-                } else if (Lineage.descends(position.partition(), partition)) {
-                    // The reader has seen a child, so this partition has ended.
-                    newest = Long.MAX_VALUE;
-                }
+        for (Position position : seen) {
+            if (Lineage.descends(partition, position.partition())) {
+                newest = Math.max(newest, position.sequence());
+            } else if (Lineage.descends(position.partition(), partition)) {
+                // The reader has seen a child, so this partition has ended.
+                newest = Long.MAX_VALUE;
             }
         }
         return newest;

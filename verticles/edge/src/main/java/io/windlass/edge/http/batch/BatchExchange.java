@@ -48,7 +48,7 @@ final class BatchExchange implements BodyCollector.Receiver {
     @Override
     public void body(byte[] bytes) {
         if (!context.orElseThrow().caller().isValid()) {
-            refused(Gate.ENDED);
+            refused(Gate.invalid(context.orElseThrow().caller()));
             return;
         }
         if (bytes.length > 0 && !MediaTypes.isJson(request)) {

@@ -6,6 +6,7 @@ import io.windlass.edge.access.Credentials;
 import io.windlass.edge.access.RefusedCredentials;
 import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.field.Read;
@@ -37,7 +38,11 @@ record SocketLease(TextSocket socket, Optional<Caller> caller, Callers callers) 
     }
 
     void end() {
-        socket.close(TextSocket.CloseCode.POLICY, ProblemKind.UNAUTHENTICATED.code());
+        if (caller.orElseThrow().isInForce()) {
+            socket.close(TextSocket.CloseCode.RESTART, Gate.IN_DOUBT.kind().code());
+        } else {
+            socket.close(TextSocket.CloseCode.POLICY, ProblemKind.UNAUTHENTICATED.code());
+        }
     }
 
     /** Whether {@code message} is dealt with here: it is a renewal, or it comes too late. */

@@ -148,7 +148,7 @@ public final class EventFollower<S> {
     private void send(Runnable write) {
         try {
             if (!pages.caller().isValid()) {
-                fail(Gate.ENDED);
+                fail(Gate.invalid(pages.caller()));
             } else if (!hasEnded) {
                 write.run();
             }

@@ -85,7 +85,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         // A long poll can outlast the credentials that began it.
         if (call.endpoint().access() == Endpoint.Scope.READ
                 && !caller.orElseThrow().isValid()) {
-            sender.send(Gate.ENDED);
+            sender.send(Gate.invalid(caller.orElseThrow()));
             return;
         }
         try {
@@ -99,7 +99,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         try {
             Caller known = caller.orElseThrow();
             if (request.bytesRead() > 0 && !known.isValid()) {
-                sender.send(Gate.ENDED);
+                sender.send(Gate.invalid(caller.orElseThrow()));
                 return;
             }
             String parameters = new Conditions(request, sender).parameters();

@@ -18,8 +18,12 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Permission;
 import java.util.Optional;
 
-/** Admits HTTP requests: authentication, rate limiting and authorization. Used on event loops. */
-public record HttpGate(Callers callers) {
+/**
+ * Admits HTTP requests: authentication, rate limiting and authorization. Used on event loops.
+ *
+ * @param isForPaging whether a node that is cut off admits the keys that it knew last, since pages must go out then
+ */
+public record HttpGate(Callers callers, boolean isForPaging) {
     private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf("windlass-caller");
     private static final CharSequence CLUSTER = HttpHeaders.createOptimized("Windlass-Cluster");
 
@@ -30,10 +34,17 @@ public record HttpGate(Callers callers) {
      */
     public record Entry(Caller caller, Optional<Problem> refusal) {}
 
+    public HttpGate(Callers callers) {
+        this(callers, false);
+    }
+
     /** Authenticates by key or token. Failed attempts count against the anonymous quota. */
     public Entry identify(HttpServerRequest request) {
         Credentials credentials = Responder.authorization(request);
         Optional<Caller> caller = callers.find(credentials);
+        if (caller.isPresent() && caller.get().isInDoubt() && !isForPaging) {
+            return new Entry(callers.stranger(), Optional.of(Gate.IN_DOUBT));
+        }
         if (caller.isPresent()) {
             channel(request.connection()).attr(CALLER).set(caller.get());
             return new Entry(caller.get(), checkCluster(request.getHeader(CLUSTER)));
@@ -41,7 +52,7 @@ public record HttpGate(Callers callers) {
         Caller stranger = callers.stranger();
         if (!callers.isReady()
                 && (credentials.hasToken() || credentials.authorization().isPresent())) {
-            return new Entry(stranger, starting());
+            return new Entry(stranger, callers.log().isStale() ? Optional.of(Gate.IN_DOUBT) : starting());
         }
         callers.refused()
                 .add(RefusedCredentials.Port.HTTP, request.remoteAddress().hostAddress());

@@ -7,6 +7,7 @@ import io.windlass.edge.http.endpoint.ListedRows;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Reply;
 
 /** Sends the events of one subscription as messages. Used on the connection's event loop. */
@@ -57,7 +58,7 @@ final class SubscriptionOutput implements EventFollower.Output {
 
     @Override
     public boolean retries(Problem problem) {
-        return problem.status() == UNAVAILABLE;
+        return problem.status() == UNAVAILABLE && !problem.detail().equals(Unavailable.OUT_OF_SYNC.detail());
     }
 
     @Override

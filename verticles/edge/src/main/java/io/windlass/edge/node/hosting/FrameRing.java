@@ -87,7 +87,7 @@ public final class FrameRing implements Service.Tail {
 
     @Override
     public synchronized long start() {
-        if (decoder.isEmpty() || !verticle.isLocal()) {
+        if (decoder.isEmpty() || !verticle.isLocal() || verticle.staleness().isStale()) {
             return Long.MAX_VALUE;
         }
         return frames.isEmpty() ? newest : frames.firstKey() - 1;

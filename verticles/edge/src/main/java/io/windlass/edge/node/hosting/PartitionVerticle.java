@@ -34,6 +34,7 @@ public final class PartitionVerticle extends VerticleBase {
     private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
     private final KnownLeader leadership;
     private final FrameRing ring = new FrameRing(this);
+    private final Staleness staleness = new Staleness();
     private ReadGate gate;
     private Wakeups wakeups;
     private DueCommands due;
@@ -101,7 +102,7 @@ public final class PartitionVerticle extends VerticleBase {
         Loop loop = new ContextLoop(context);
         Limits limits = settings.limits();
         watches = new Watches(loop);
-        gate = new ReadGate(this::barrier, loop, limits.lookups(), limits.waitNanos());
+        gate = new ReadGate(this::barrier, staleness, leadership, loop, limits.lookups(), limits.waitNanos());
         mailbox = new Mailbox<>(
                 loop,
                 limits.mailboxBytes(),
@@ -131,6 +132,7 @@ public final class PartitionVerticle extends VerticleBase {
         return onLoop(() -> {
             if (failure.isEmpty() || readable().isPresent()) {
                 failure = Optional.empty();
+                staleness.confirm();
                 local(hasReplica);
             }
             return Future.succeededFuture();
@@ -153,7 +155,8 @@ public final class PartitionVerticle extends VerticleBase {
         return failure.isEmpty() || hasPeers() || leadership.isHere() ? Optional.empty() : failure;
     }
 
-    private boolean hasPeers() {
+    /** Whether another node has a voting replica. Any thread. */
+    public boolean hasPeers() {
         return replicas.stream().anyMatch(node -> !node.equals(settings.raft().node()));
     }
 
@@ -267,7 +270,7 @@ public final class PartitionVerticle extends VerticleBase {
         if (hasEnded) {
             onDone.accept(true);
         } else {
-            consensus().confirm(onDone);
+            consensus().confirm(staleness.noting(onDone));
         }
     }
 
@@ -305,8 +308,12 @@ public final class PartitionVerticle extends VerticleBase {
      * false if that cannot be confirmed in time. Any thread; answers on the partition's loop.
      */
     public void confirm(Consumer<Boolean> onDone) {
-        if (!send(running -> consensus().confirm(onDone))) {
+        Runnable ask = () -> consensus().confirm(staleness.noting(onDone));
+        if (!hasReplica) {
             onDone.accept(false);
+        } else if (!send(running -> ask.run())) {
+            // A full mailbox must not make the replica stale.
+            context.runOnContext(nothing -> ask.run());
         }
     }
 
@@ -333,6 +340,10 @@ public final class PartitionVerticle extends VerticleBase {
         if (!send(running -> consensus().remove(node, onDone))) {
             onDone.accept(false);
         }
+    }
+
+    public Staleness staleness() {
+        return staleness;
     }
 
     /** The leadership of the partition. Any thread. */

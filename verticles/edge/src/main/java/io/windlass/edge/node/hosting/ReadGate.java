@@ -12,6 +12,8 @@ import java.util.function.Consumer;
  * partition's loop.
  */
 final class ReadGate {
+    private final Staleness staleness;
+    private final KnownLeader leadership;
     private final Loop loop;
     private final int waitingMax;
     private final long waitNanos;
@@ -27,7 +29,15 @@ final class ReadGate {
      * @param waitingMax how many reads may wait at once, of each kind
      * @param waitNanos how long a read waits at most
      */
-    ReadGate(Consumer<Consumer<Boolean>> confirm, Loop loop, int waitingMax, long waitNanos) {
+    ReadGate(
+            Consumer<Consumer<Boolean>> confirm,
+            Staleness staleness,
+            KnownLeader leadership,
+            Loop loop,
+            int waitingMax,
+            long waitNanos) {
+        this.staleness = staleness;
+        this.leadership = leadership;
         this.loop = loop;
         this.waitingMax = waitingMax;
         this.waitNanos = waitNanos;
@@ -36,10 +46,15 @@ final class ReadGate {
 
     /**
      * Calls {@code then} with true once the rows are fresh enough, or with false on timeout or
-     * overload.
+     * overload. A stale replica needs its leader's confirmation for all but eventual reads.
      */
     void pass(Partition partition, Freshness freshness, Consumer<Boolean> then) {
-        if (freshness.isStrong()) {
+        boolean isInDoubt = staleness.isStale() && freshness.consistency() == Freshness.Consistency.SESSION;
+        if (isInDoubt && !leadership.leader().isKnown()) {
+            then.accept(false);
+            return;
+        }
+        if (isInDoubt || freshness.isStrong()) {
             strong.add(then);
             return;
         }

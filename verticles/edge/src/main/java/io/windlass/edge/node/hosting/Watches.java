@@ -51,8 +51,8 @@ public final class Watches {
         this.loop = loop;
     }
 
-    /** Schedules a round after a commit. */
-    void committed(Partition partition) {
+    /** Schedules a round after a commit, or to end the watchers of a stale replica. */
+    public void committed(Partition partition) {
         isDue = !all.isEmpty();
         goOn(partition);
     }
@@ -73,8 +73,8 @@ public final class Watches {
     /**
      * Registers a watcher. Any thread.
      *
-     * @param onNews called on the partition's loop; an empty list means that the watcher threw an
-     *     exception and has ended
+     * @param onNews called on the partition's loop; an empty list means that the watcher has ended,
+     *     since it threw an exception or the replica is stale
      * @param onLeft called on any thread when the watcher has ended because the replica has left
      */
     public <S> Watch add(
@@ -187,6 +187,9 @@ public final class Watches {
         void look(Partition partition) {
             if (hasEnded) {
                 all.remove(this);
+            } else if (hasRoom && verticle.staleness().isStale()) {
+                hasEnded = true;
+                onNews.accept(List.of());
             } else if (hasRoom) {
                 partition.ask(
                         feature,

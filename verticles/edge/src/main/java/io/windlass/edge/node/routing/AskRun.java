@@ -48,11 +48,7 @@ final class AskRun<S> {
     /** Any thread. */
     void start(Freshness freshness) {
         if (!partition.read(
-                freshness,
-                here -> here.ifPresentOrElse(
-                        this::run,
-                        () -> refuse(
-                                NodeReplies.outage(partition).map(Reply::of).orElseGet(NodeReplies::behind))))) {
+                freshness, here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.unread(partition))))) {
             refuse(NodeReplies.full());
         }
     }

@@ -70,6 +70,13 @@ final class NodeReplies {
                 "this node does not have the requested position yet:" + " retry, or ask another node");
     }
 
+    /** The reason why the replica here has not served a read. */
+    static Reply unread(PartitionVerticle partition) {
+        return partition.staleness().isStale()
+                ? Reply.of(Unavailable.OUT_OF_SYNC)
+                : outage(partition).map(Reply::of).orElseGet(NodeReplies::behind);
+    }
+
     /** This node has no replica of a partition, whose number the reply has as its position. */
     static Reply elsewhere(int partition) {
         return new Reply(ELSEWHERE, List.of(new Position(partition, 0)), false);

@@ -36,7 +36,6 @@ public final class NodeService implements Service, RunService {
     private final Desks desks;
     private final EmptyGroups empty;
     private final Relays relays;
-
     private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
     private volatile UserRoutes routes = UserRoutes.NONE;
     private volatile boolean open;
@@ -133,6 +132,11 @@ public final class NodeService implements Service, RunService {
         return knows(feature)
                 ? groups.of(feature).get(0).outage()
                 : groups.outage(feature).or(() -> Optional.of("it is starting"));
+    }
+
+    /** Whether the shared tables of a feature may lack changes that other nodes have long had. */
+    public boolean isCutOff(Feature<?> feature) {
+        return knows(feature) && groups.of(feature).get(0).staleness().isCutOff();
     }
 
     /** Whether this node takes requests to a partition. */
@@ -273,7 +277,6 @@ public final class NodeService implements Service, RunService {
                 new BatchRun<>(feature, groups.home(feature), forwarding).start(intents, submissions(), home, way));
     }
 
-    /** Returns the reply path for a batch of {@code count} requests. */
     private ReplyWay<List<Reply>> way(int count, Consumer<List<Reply>> onReplies) {
         return callers.home(onReplies, NodeReplies.failed(count));
     }

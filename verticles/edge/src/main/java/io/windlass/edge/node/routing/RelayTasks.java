@@ -100,7 +100,7 @@ final class RelayTasks {
     }
 
     /**
-     * Does nothing; like every task it brings the shared tables along.
+     * Does nothing; like every task it brings the shared tables along. The result tells whether they are fresh.
      *
      * @param version that of the caller's tables, whose change the task waits for; 0 for a caller
      *     that has none yet, and needs the newest
@@ -119,10 +119,12 @@ final class RelayTasks {
             }
             Vertx vertx = host.questions().vertx();
             SharedTables tables = host.service().tables();
-            Runnable forget = tables.await(host.partition().settings().number(), version, () -> onResult.accept(true));
+            Runnable answer =
+                    () -> onResult.accept(!host.partition().staleness().isStale());
+            Runnable forget = tables.await(host.partition().settings().number(), version, answer);
             vertx.setTimer(WAIT_MILLIS, timer -> {
                 forget.run();
-                onResult.accept(true);
+                answer.run();
             });
         }
     }

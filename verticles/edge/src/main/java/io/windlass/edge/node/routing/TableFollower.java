@@ -46,6 +46,7 @@ final class TableFollower {
     private void answered(boolean isFresh) {
         isBusy = false;
         if (isFresh) {
+            partition.staleness().confirm();
             known.tryComplete();
             next();
         } else {
