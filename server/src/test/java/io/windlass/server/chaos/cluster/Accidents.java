@@ -50,11 +50,13 @@ final class Accidents {
                 full -> known.put("full-disk", new FullDisk(cluster, full, mebibytes)),
                 () -> impossible.put("full-disk", "a tmpfs may not be mounted"));
         if (Tracer.isAllowed(scratch)) {
-            known.put("sync-error", new Syncs(cluster, scratch, Syncs.Trouble.FAIL));
-            known.put("slow-sync", new Syncs(cluster, scratch, Syncs.Trouble.SLOW));
+            known.put("sync-error", new Syncs(cluster, scratch, Syncs.Trouble.FAIL, Victims.LEADER));
+            known.put("slow-sync", new Syncs(cluster, scratch, Syncs.Trouble.SLOW, Victims.LEADER));
+            known.put("hung-leader", new Syncs(cluster, scratch, Syncs.Trouble.HANG, Victims.LEADER));
+            known.put("hung-follower", new Syncs(cluster, scratch, Syncs.Trouble.HANG, Victims.FOLLOWER));
         } else {
-            impossible.put("sync-error", "strace is missing or not allowed");
-            impossible.put("slow-sync", "strace is missing or not allowed");
+            List.of("sync-error", "slow-sync", "hung-leader", "hung-follower")
+                    .forEach(name -> impossible.put(name, "strace is missing or not allowed"));
         }
         impossible.put("packet-reorder", "netem is not in the kernel, and a relay sees no packets");
     }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class ClusterChaosMain {
     private static final String USAGE = """
-            usage: scripts/chaos --nodes 3 [--minutes M | --cycles N | --sick ROUNDS] [--period SECONDS] [--seed S]
-                                 [--partitions N (1)] [--customers N (120, 2.5 requests/s each)]
+            usage: scripts/chaos --nodes 3 [--minutes M | --cycles N | --sick ROUNDS | --cuts ROUNDS] [--seed S]
+                                 [--period SECONDS] [--partitions N (1)] [--customers N (120, 2.5 requests/s each)]
             An accident befalls three nodes under load every 30 seconds, for M minutes (30); or N
             times one or two are killed. Then all nodes are compared with what clients know.\
             """;
@@ -33,6 +33,8 @@ public final class ClusterChaosMain {
             "--cycles",
             0L,
             "--sick",
+            0L,
+            "--cuts",
             0L,
             "--grow",
             0L,
@@ -55,9 +57,13 @@ public final class ClusterChaosMain {
         if (options.get("--sick") > 0) {
             return Plan.sickness(Math.toIntExact(options.get("--sick")));
         }
+        Duration period = Duration.ofSeconds(options.get("--period"));
+        if (options.get("--cuts") > 0) {
+            return Plan.cuts(Math.toIntExact(options.get("--cuts")), period);
+        }
         int cycles = Math.toIntExact(options.get("--cycles"));
         Duration length = Duration.ofMinutes(options.get("--minutes"));
-        return cycles > 0 ? Plan.kills(cycles) : Plan.of(length, Duration.ofSeconds(options.get("--period")));
+        return cycles > 0 ? Plan.kills(cycles) : Plan.of(length, period);
     }
 
     private static boolean run(Map<String, Long> options) throws Exception {

@@ -23,7 +23,9 @@ final class Cut implements Accident {
         /** The leader can receive but nothing that it sends arrives. */
         MUTE_LEADER,
         /** The leader is isolated in both directions. */
-        LEADER_OFF
+        LEADER_OFF,
+        /** A follower can send but receives nothing. */
+        DEAF_FOLLOWER
     }
 
     Cut(Cluster cluster, Relay relay, Extent extent) {
@@ -34,13 +36,14 @@ final class Cut implements Accident {
 
     @Override
     public String begin(Random random) throws IOException {
-        int leader = cluster.leader();
+        Victims victims = extent == Extent.DEAF_FOLLOWER ? Victims.FOLLOWER : Victims.LEADER;
+        int node = victims.of(cluster, random).get(0);
         for (int other : cluster.nodes()) {
-            Pair said = new Pair(leader, other);
-            if (other != leader && extent != Extent.DEAF_LEADER) {
+            Pair said = new Pair(node, other);
+            if (other != node && extent != Extent.DEAF_LEADER && extent != Extent.DEAF_FOLLOWER) {
                 pairs.add(said);
             }
-            if (other != leader && extent != Extent.MUTE_LEADER) {
+            if (other != node && extent != Extent.MUTE_LEADER) {
                 pairs.add(said.back());
             }
         }
@@ -56,5 +59,11 @@ final class Cut implements Accident {
     public void end() {
         pairs.forEach(pair -> relay.cut(pair, false));
         pairs.clear();
+    }
+
+    /** Some cuts last until a replica is stale. */
+    @Override
+    public int millis(Random random) {
+        return 3 * Accident.super.millis(random);
     }
 }

@@ -3,12 +3,14 @@ package io.windlass.server.chaos.cluster;
 import io.windlass.server.chaos.Finding;
 import io.windlass.server.chaos.Finding.Kind;
 import io.windlass.server.chaos.Order;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Records every answer that clients got. Thread-safe.
@@ -23,6 +25,7 @@ final class History {
     private final List<Look> looks = new ArrayList<>();
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final Map<Integer, Long> newest = new HashMap<>();
+    private final Map<Integer, Integer> inquiries = new TreeMap<>();
 
     /** The newest position of a partition in any answer. */
     synchronized long newest(int partition) {
@@ -80,5 +83,18 @@ final class History {
     /** Records an unexpected answer as a fault. */
     void odd(Order order, String answer) {
         find(Kind.WRONG, order.id(), "was answered " + answer);
+    }
+
+    /** Records the status that a node has answered for an acknowledged transfer. It may refuse, but not deny. */
+    synchronized void inquired(Order order, URI node, int status) {
+        inquiries.merge(status, 1, Integer::sum);
+        if (status >= 400 && status <= 500 && status != 429) {
+            find(Kind.WRONG, order.id(), "was acknowledged, and then " + node + " answered " + status);
+        }
+    }
+
+    /** The number of those answers by status. */
+    synchronized Map<Integer, Integer> inquiries() {
+        return new TreeMap<>(inquiries);
     }
 }

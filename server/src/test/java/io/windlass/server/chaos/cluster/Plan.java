@@ -28,6 +28,11 @@ record Plan(Duration length, int accidents, Duration period, String kinds) {
         return new Plan(Duration.ofDays(1), 5 * rounds, Duration.ofSeconds(8), SICKNESS);
     }
 
+    /** Each cut link and hung disk, {@code rounds} times. */
+    static Plan cuts(int rounds, Duration period) {
+        return new Plan(Duration.ofDays(1), 7 * rounds, period, "(cut|hung)-.*");
+    }
+
     /** Whether a node has to be whole again after each fault, and writes must hardly pause. */
     boolean isOfSickness() {
         return kinds.equals(SICKNESS);

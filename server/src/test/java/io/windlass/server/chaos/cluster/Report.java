@@ -21,6 +21,7 @@ final class Report {
                 "accident=%s times=%d requests=%d late=%d" + " longest_write_gap_ms=%d%n",
                 accident, effect.times(), effect.requests(), effect.late(), effect.gapMillis()));
         campaign.impossible().forEach((accident, why) -> out.printf("not_done=%s: %s%n", accident, why));
+        campaign.history().inquiries().forEach((status, count) -> out.println("inquiries_" + status + "=" + count));
         out.println("rude_acts=" + campaign.rudeActs());
         out.println("open_branches=" + campaign.openBranches());
         out.println(summary(effects.values(), campaign.findings()));

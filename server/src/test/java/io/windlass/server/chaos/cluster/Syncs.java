@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 
-/** Makes the disk syncs of the leader fail or take long. */
+/** Makes the disk syncs of a node fail, take long or hang. */
 final class Syncs implements Accident {
 
     private final Cluster cluster;
     private final Path scratch;
     private final Trouble trouble;
+    private final Victims victims;
 
     private Tracer tracer;
 
@@ -20,7 +21,9 @@ final class Syncs implements Accident {
         /** The sync fails. */
         FAIL("error=EIO"),
         /** The sync takes 300 ms. */
-        SLOW("delay_enter=300000");
+        SLOW("delay_enter=300000"),
+        /** The sync returns only when the accident ends. */
+        HANG("delay_enter=60000000");
 
         private final String injected;
 
@@ -29,7 +32,8 @@ final class Syncs implements Accident {
         }
     }
 
-    Syncs(Cluster cluster, Path scratch, Trouble trouble) {
+    Syncs(Cluster cluster, Path scratch, Trouble trouble, Victims victims) {
+        this.victims = victims;
         this.cluster = cluster;
         this.scratch = scratch;
         this.trouble = trouble;
@@ -37,7 +41,7 @@ final class Syncs implements Accident {
 
     @Override
     public String begin(Random random) throws IOException {
-        int node = cluster.leader();
+        int node = victims.of(cluster, random).get(0);
         tracer = Tracer.injecting("fdatasync", trouble.injected, cluster.pid(node), scratch);
         return "[" + node + "]";
     }
@@ -50,6 +54,6 @@ final class Syncs implements Accident {
 
     @Override
     public int millis(Random random) {
-        return 8_000;
+        return trouble == Trouble.HANG ? 15_000 : 8_000;
     }
 }

@@ -1,6 +1,7 @@
 package io.windlass.server.chaos.cluster;
 
 import io.windlass.server.chaos.Order;
+import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import java.io.IOException;
@@ -24,12 +25,14 @@ final class WebCustomer implements Customer {
     private static final int LOOK_EVERY = 5;
     private static final int STRONG_EVERY = 3;
     private static final int MOVE_EVERY = 50;
+    private static final int INQUIRE_EVERY = 4;
 
     private final HttpClient http;
     private final List<URI> nodes;
     private final Orders orders;
     private final History history;
     private int node;
+    private int paid;
     private final Map<Integer, Long> seen = new HashMap<>();
     private Optional<Deal> following = Optional.empty();
 
@@ -95,6 +98,13 @@ final class WebCustomer implements Customer {
         return Optional.empty();
     }
 
+    /** Asks a node for an acknowledged transfer, without a position. The customer does not wait for the answer. */
+    private void inquire(URI other, Order order) {
+        URI path = other.resolve("/v1/transfers/" + order.id() + "?from_account=" + order.from());
+        var unused = http.sendAsync(HttpRequest.newBuilder(path).build(), HttpResponse.BodyHandlers.discarding())
+                .thenAccept(answer -> history.inquired(order, other, answer.statusCode()));
+    }
+
     private static long cents(Got got, String member) {
         return Told.cents(got.json().at(member).asText());
     }
@@ -130,6 +140,9 @@ final class WebCustomer implements Customer {
             boolean isDone = got.status() == 200 || got.status() == 201;
             if (isDone) {
                 following = deal.next();
+                if (deal.path().equals(Bodies.TRANSFER_PATH) && paid++ % INQUIRE_EVERY == 0) {
+                    nodes.forEach(other -> inquire(other, order));
+                }
             } else if (got.at("/code").equals("hold-expired")) {
                 return;
             }
