@@ -85,7 +85,7 @@ final class Shipment implements Closeable {
     private void refuseFork(LogSettings log, LogFeed feed, long last) throws IOException {
         try (LogFeed copied = new LogFeed(shipped, log, CHUNK_BYTES)) {
             if (copied.behind(last - 1, last).pass(new FrameGate(0))
-                    != feed.behind(last, last + 1).previousTerm()) {
+                    != feed.behind(last, last + 1).previous().term()) {
                 throw new IOException(
                         "backup " + shipped.base().id() + " ends with events that never committed: make a new one");
             }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * Reads the frames of a log as they stand, from any index on, for members of the group that lack
@@ -27,7 +28,7 @@ public final class LogFeed implements Closeable {
     private long segment;
     private long offset;
     private long index;
-    private int term;
+    private LogSeam seam = LogSeam.START;
 
     /**
      * A feed of a log.
@@ -43,15 +44,15 @@ public final class LogFeed implements Closeable {
     /**
      * A run of consecutive frames.
      *
-     * @param previousTerm the term of the frame before them, 0 if there is none
+     * @param previous the log before them, as far as its last segment shows
      * @param count how many there are
      * @param bytes the concatenated frames
      */
-    public record Frames(int previousTerm, int count, byte[] bytes) {
+    public record Frames(LogSeam previous, int count, byte[] bytes) {
         /** Passes the frames through {@code gate}, and returns the term of the last one. */
         public int pass(FrameGate gate) {
             ByteBuffer all = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-            int last = previousTerm;
+            int last = previous.term();
             for (int at = 0; at < bytes.length; ) {
                 LogFrameHeader header = LogFrameHeader.read(all, at).orElseThrow();
                 gate.admits(header);
@@ -71,7 +72,7 @@ public final class LogFeed implements Closeable {
         if (file.isEmpty() || previous != index) {
             seek(previous);
         }
-        int previousTerm = term;
+        LogSeam before = seam;
         long first = index;
         int used = 0;
         while (used == 0) {
@@ -87,7 +88,19 @@ public final class LogFeed implements Closeable {
         offset += used;
         byte[] bytes = new byte[used];
         block.get(0, bytes);
-        return new Frames(previousTerm, (int) (index - first), bytes);
+        return new Frames(before, (int) (index - first), bytes);
+    }
+
+    /** The seam after the frame {@code last}, which the log has reached; empty if it is no longer retained. */
+    public Optional<LogSeam> seam(long last) throws IOException {
+        if (file.isEmpty() || last != index) {
+            if (!keeps(last)) {
+                return Optional.empty();
+            }
+            seek(last);
+        }
+        int term = seam.term();
+        return seam.stamp() == 0 && segment > 1 ? seam(segment - 1).map(older -> older.in(term)) : Optional.of(seam);
     }
 
     /** Whether the frames after {@code previous} are still retained. */
@@ -125,7 +138,7 @@ public final class LogFeed implements Closeable {
         long wanted = segmentOf(previous).orElse(1L);
         if (file.isEmpty() || wanted != segment || index > previous) {
             close();
-            term = 0;
+            seam = LogSeam.START;
             open(wanted);
         }
         while (index < previous) {
@@ -158,16 +171,28 @@ public final class LogFeed implements Closeable {
      */
     private int take(long until) {
         int used = 0;
+        int term = seam.term();
+        int stampedAt = -1;
         while (index < until) {
             Optional<LogFrameHeader> next = LogFrameHeader.read(block, used);
             if (next.isEmpty() || next.get().index() != index + 1) {
                 break;
             }
+            stampedAt = next.get().stamp() == 0 ? stampedAt : used;
             used += next.get().length();
             index++;
             term = next.get().term();
         }
+        seam = (stampedAt < 0 ? seam : seamOf(stampedAt)).in(term);
         return used;
+    }
+
+    /** The frame's own checksum is of no use, since it covers a commit index that differs between replicas. */
+    private LogSeam seamOf(int at) {
+        LogFrameHeader header = LogFrameHeader.read(block, at).orElseThrow();
+        CRC32C events = new CRC32C();
+        events.update(block.slice(at + LogFrameHeader.BYTES, header.length() - LogFrameHeader.BYTES));
+        return new LogSeam(header.term(), header.stamp(), (int) events.getValue());
     }
 
     private void fill() throws IOException {

@@ -91,6 +91,11 @@ public record LogFrameHeader(
         return firstSequence <= sequence && sequence < firstSequence + count;
     }
 
+    /** A hash that is the same on all replicas, and differs in another history; 0 for a frame without a time. */
+    public int stamp() {
+        return timeNanos == 0 ? 0 : (Long.hashCode(timeNanos) * 31 + Long.hashCode(firstSequence)) * 31 + length;
+    }
+
     /** Returns a copy with another commit index. */
     public LogFrameHeader knowing(long otherCommitIndex) {
         return new LogFrameHeader(

@@ -177,7 +177,7 @@ final class Supply {
                     + library.settings().pauseNanos(frames.get().bytes().length);
         }
         // MicroRaft heeds only the first change of members after the commit index.
-        AppendHead known = head.behind(previous, frames.get().previousTerm()).committing(applied.getAsLong());
+        AppendHead known = head.behind(previous, frames.get().previous().term()).committing(applied.getAsLong());
         send(
                 receiver,
                 writer.old(envelope(receiver), inTerm, known, frames.get().bytes()));
