@@ -243,6 +243,9 @@ public final class Backup extends Subcommand {
             List<String> damage = new ArrayList<>(check.damage(backup));
             damage.addAll(
                     new RepositoryCheck(bar()).damage(ShippedLog.of(backup).tail()));
+            if (damage.isEmpty()) {
+                new BackupProof(ShippedLog.of(backup), bar()).run();
+            }
             print(new JsonObject()
                     .put("whole", damage.isEmpty())
                     .mergeIn(contents(backup.manifest()))

@@ -43,6 +43,7 @@ record BackupCheck(Path directory, ProgressBar bar) {
                 throw notWhole(damage.get());
             }
         }
+        new BackupProof(new FileView(directory), bar).run();
         return manifest;
     }
 

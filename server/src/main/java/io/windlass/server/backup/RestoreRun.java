@@ -50,6 +50,7 @@ record RestoreRun(
             new DirectoryCopy(logs, target, Backup.progress(bar))
                     .copyUpTo(PartitionFiles.log(partition), moved.get(partition));
         }
+        new BackupProof(target.view(), bar).run();
         if (isDrill) {
             target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.DRILL));
         }

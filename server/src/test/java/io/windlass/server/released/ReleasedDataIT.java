@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.base.client.Await;
+import io.windlass.server.cli.VerbRun;
 import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
@@ -119,6 +120,23 @@ class ReleasedDataIT {
     void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
         unpack("/released/format-" + format + ".zip");
         BackupProcess.replay("--data", data.toString(), "--diff").done();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "3", "3-keys", "4", "4-killed"})
+    @Tag("release")
+    void itsBackupPassesTheChecksOfARestore(String format, @TempDir Path place) throws IOException {
+        unpack("/released/format-" + format + ".zip");
+        String copy = place.resolve("copy").toString();
+
+        VerbRun.of("backup", "--data", data.toString(), "--to", copy).done();
+        VerbRun.of(
+                        "restore",
+                        "--from",
+                        copy,
+                        "--data",
+                        place.resolve("restored").toString())
+                .done();
     }
 
     @Tag("release")

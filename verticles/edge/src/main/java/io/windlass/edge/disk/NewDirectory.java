@@ -132,6 +132,11 @@ public final class NewDirectory implements CopyTarget, Closeable {
         Files.deleteIfExists(FileNames.file(temporary, path));
     }
 
+    /** Reads the files before they are published. */
+    public FileView view() {
+        return new FileView(temporary);
+    }
+
     /** The files written so far, in order of path. */
     public List<Written> written() {
         List<Written> written = new ArrayList<>();

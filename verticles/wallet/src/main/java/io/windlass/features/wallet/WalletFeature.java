@@ -12,6 +12,7 @@ import io.windlass.features.wallet.accounts.StripingCommand;
 import io.windlass.features.wallet.api.WalletEndpoints;
 import io.windlass.features.wallet.api.WalletGlossary;
 import io.windlass.features.wallet.history.EventTypes;
+import io.windlass.features.wallet.history.TrialBalance;
 import io.windlass.features.wallet.holds.CaptureAcross;
 import io.windlass.features.wallet.holds.EndPart;
 import io.windlass.features.wallet.holds.ExpireHold;
@@ -81,6 +82,7 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.split.Division;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -357,5 +359,10 @@ public final class WalletFeature
     @Override
     public RunCommand<Wallets> taking(Run run) {
         return new TakeRun(run);
+    }
+
+    /** Whether the trial balance of a partition of money is zero for all tenants. */
+    public static boolean isBalanced(Cut rows) {
+        return TrialBalance.holdsIn(rows);
     }
 }

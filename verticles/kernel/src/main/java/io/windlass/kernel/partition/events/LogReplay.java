@@ -15,6 +15,7 @@ import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.snapshot.Loaded;
 import io.windlass.kernel.snapshot.ReplayStart;
+import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -167,6 +168,11 @@ public final class LogReplay {
             listener.reached(newest, tables.digest());
         }
         return true;
+    }
+
+    /** Freezes the rows. */
+    public Cut cut() {
+        return tables.cut();
     }
 
     /** The rows of a feature. */

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,23 +125,35 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
 
     @Override
     public Part part(Cut cut, Moment moment) {
+        Part part = new Part(moment.partition(), moment.sequence());
+        addUp(cut, owner -> owner == tenant, owner -> part);
+        return part;
+    }
+
+    /** Whether the books of every tenant balance in one partition. */
+    public static boolean holdsIn(Cut cut) {
+        SortedMap<Integer, Part> parts = new TreeMap<>();
+        addUp(cut, owner -> true, owner -> parts.computeIfAbsent(owner, any -> new Part(0, 0)));
+        return parts.values().stream().flatMap(Part::used).allMatch(line -> line.sum.signum() == 0);
+    }
+
+    private static void addUp(Cut cut, IntPredicate tenants, IntFunction<Part> partOf) {
         Map<Integer, Currency> currencies = new HashMap<>();
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
-        Part part = new Part(moment.partition(), moment.sequence());
         cut.forEach(AccountRow.ROWS, row -> {
-            if (row.tenant() == tenant) {
-                part.addAccount(
-                        currencies.get(row.currency()),
-                        row.kind(),
-                        BigInteger.valueOf(row.standing().posted()));
+            if (tenants.test(row.tenant())) {
+                partOf.apply(row.tenant())
+                        .addAccount(
+                                currencies.get(row.currency()),
+                                row.kind(),
+                                BigInteger.valueOf(row.standing().posted()));
             }
         });
         cut.forEach(Transit.ROWS, row -> {
-            if (row.tenant() == tenant && row.checksumOf() == 0) {
-                part.addTransit(currencies.get(row.currency()), row.balance());
+            if (tenants.test(row.tenant()) && row.checksumOf() == 0) {
+                partOf.apply(row.tenant()).addTransit(currencies.get(row.currency()), row.balance());
             }
         });
-        return part;
     }
 
     @Override
