@@ -299,7 +299,7 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "A lost site would lose {{ $value | humanizeDuration }} of money"
+          summary: "A lost site would lose {{ $value | humanizeDuration }} of writes"
           description: "The log of the node that leads partition 1 says why."
 
       - alert: WindlassArchiveWaits

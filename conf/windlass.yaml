@@ -235,7 +235,7 @@ backup:
   minutes: 1440   # the time between two scheduled backups; 0: none are scheduled
   keep: 7         # the number of this cluster's backups that stay after a scheduled one; 0: all
   log:
-    seconds: 0    # ships the log of money to the newest backup this often, up to 60; 0: never
+    seconds: 0    # ships the logs to the newest backup this often, up to 60; 0: never
 
 s3:
   endpoint: ""       # like https://s3.example.org; empty: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, or Amazon

@@ -1,9 +1,9 @@
 package io.windlass.server;
 
-import io.windlass.edge.access.KeyLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.windlass.edge.access.Callers;
+import io.windlass.edge.access.KeyLog;
 import io.windlass.edge.http.pages.Asset;
 import io.windlass.edge.http.pages.NodeStatus;
 import io.windlass.edge.node.routing.NodeService;
@@ -178,8 +178,7 @@ final class NodeInfo implements NodeStatus {
         return partitions
                 .trouble()
                 .map(why -> new Unavailable(Reason.NO_LEADER, why))
-                .or(() -> Optional.of(Unavailable.OUT_OF_SYNC)
-                        .filter(any -> keys.isStale()));
+                .or(() -> Optional.of(Unavailable.OUT_OF_SYNC).filter(any -> keys.isStale()));
     }
 
     @Override

@@ -241,10 +241,12 @@ public final class Backup extends Subcommand {
         try {
             StoredBackup backup = repository.open(one);
             List<String> damage = new ArrayList<>(check.damage(backup));
-            damage.addAll(
-                    new RepositoryCheck(bar()).damage(ShippedLog.of(backup).tail()));
+            ShippedLog shipped = ShippedLog.of(backup);
+            for (StoredBackup tail : shipped.tails().values()) {
+                damage.addAll(new RepositoryCheck(bar()).damage(tail));
+            }
             if (damage.isEmpty()) {
-                new BackupProof(ShippedLog.of(backup), bar()).run();
+                new BackupProof(shipped, bar()).run();
             }
             print(new JsonObject()
                     .put("whole", damage.isEmpty())

@@ -9,6 +9,7 @@ import io.windlass.kernel.ports.CopyTarget;
 import io.windlass.kernel.scrub.CorruptFileException;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.partitions.Restore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
 
 /** Makes one backup, in a directory or in a repository. */
 record BackupRun(BackupSource source, BackupProgress progress) {
@@ -61,25 +62,23 @@ record BackupRun(BackupSource source, BackupProgress progress) {
         DirectoryCopy.Copied copied = copy(writer, writer.earlier());
         String id = Repository.newId(now);
         StoredBackup backup = writer.finish(id, cluster(), manifest(copied, writer.written()));
-        if (isOvertaken(repository, backup)) {
-            try (Shipment shipment = new Shipment(source, ShippedLog.of(backup))) {
-                shipment.run(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        Optional<StoredBackup> previous = repository.newest(one -> one.cluster().equals(backup.cluster()));
+        // Money comes last, so that it is the least behind.
+        for (GroupKind group : new TreeSet<>(List.of(GroupKind.values())).descendingSet()) {
+            if (previous.isPresent() && isShippedAfter(previous.get(), group, backup.time())) {
+                try (Shipment shipment = new Shipment(backup, group)) {
+                    shipment.run(source, Instant.now());
+                }
             }
         }
         writer.publish(backup);
         return new Made(id, backup.manifest(), copied, writer.addedBytes(), source.damage());
     }
 
-    /** Whether money was shipped to the previous backup meanwhile, which a restore of this one would lose. */
-    private static boolean isOvertaken(Repository repository, StoredBackup backup) throws IOException {
-        Optional<StoredBackup> previous = repository.newest(one -> one.cluster().equals(backup.cluster()));
+    /** Whether a group was shipped to the previous backup meanwhile, which a restore of this one would lose. */
+    private static boolean isShippedAfter(StoredBackup previous, GroupKind group, Instant time) throws IOException {
         try {
-            return previous.isPresent()
-                    && Instant.parse(ShippedLog.of(previous.get())
-                                    .tail()
-                                    .manifest()
-                                    .moment())
-                            .isAfter(backup.time());
+            return ShippedLog.of(previous, List.of(group)).tail(group).end().isAfter(time);
         } catch (VerbFailure damagedLog) {
             return true;
         }

@@ -42,6 +42,10 @@ final class BackupSchedule {
     private volatile double seconds;
     private long nextLook;
     private volatile boolean isHurried;
+    private volatile String outdated = "";
+
+    /** The backups in a row that came early. They displace none, which may be all that is left of a history. */
+    private int early;
 
     /** Finds the files of the cluster anew. */
     @FunctionalInterface
@@ -100,8 +104,9 @@ final class BackupSchedule {
         Gauge.builder(name, value).description(help).register(registry);
     }
 
-    /** Lets the next look ask the repository again, unless it waits after a failure. Any thread. */
-    void hurry() {
+    /** Asks for a backup before its time, since the logs do not continue the one with this id. Any thread. */
+    void replace(String id) {
+        outdated = id;
         isHurried = true;
     }
 
@@ -139,7 +144,11 @@ final class BackupSchedule {
         Optional<StoredBackup> last = repository.newest(
                 one -> one.cluster().equals(cluster) && one.time().toEpochMilli() < now + interval);
         newest = last.map(one -> one.time().toEpochMilli()).orElse(0L);
-        if (now < newest + interval
+        boolean isEarly = now < newest + interval;
+        boolean isOutdated = last.filter(one -> one.id().equals(outdated)).isPresent()
+                && now > newest + new Backoff(1_000, interval).millis(early);
+        if (isEarly
+                && !isOutdated
                 && (last.isEmpty() || last.get().has(run.source().lowestOfMoney()))) {
             failuresInARow.set(0);
             return newest + interval;
@@ -150,11 +159,15 @@ final class BackupSchedule {
         if (taken.isEmpty()) {
             return now + BACKOFF.firstMillis();
         }
+        if (isOutdated) {
+            LOG.info("the logs have other partitions or another history than backup {}: a new one begins", outdated);
+        }
         BackupRun.Made made;
         try (Lease lease = taken.get()) {
             made = run.to(repository, lease, Instant.ofEpochMilli(now));
         }
         newest = now;
+        early = isEarly ? early + 1 : 0;
         failuresInARow.set(0);
         addedBytes.addAndGet(made.addedBytes());
         seconds = (clock.getAsLong() - now) / 1e3;
@@ -167,7 +180,7 @@ final class BackupSchedule {
         try {
             made.requireSound();
             if (keep > 0) {
-                repository.prune(made.id(), keep);
+                repository.prune(made.id(), keep + early);
             }
             repository.sweep(clock);
         } catch (IOException e) {

@@ -85,6 +85,11 @@ final class BackupSource implements ReadableDisk {
         }
     }
 
+    /** Whether this node has heard of a new group or a split since the holders were chosen. */
+    boolean lacksPartitions() throws IOException {
+        return !partitions(this).containsAll(partitions(local));
+    }
+
     /** The number of the lowest partition of money. */
     int lowestOfMoney() throws IOException {
         return partitions(this).stream()

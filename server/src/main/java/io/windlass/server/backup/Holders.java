@@ -3,7 +3,9 @@ package io.windlass.server.backup;
 import io.windlass.edge.files.RemoteDisk;
 import io.windlass.kernel.backup.CatchUp;
 import io.windlass.kernel.log.CommitHint;
+import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.log.LogEnd;
+import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.placement.PlacementFile;
 import io.windlass.kernel.ports.Disk;
@@ -13,21 +15,25 @@ import io.windlass.server.cli.VerbFailure;
 import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** The replica of each partition that a backup reads, and the others to compare it with. */
 final class Holders implements CatchUp {
     private static final Duration LOCAL_PATIENCE = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long PAUSE_MILLIS = 20;
+    private static final int BLOCK_BYTES = 1 << 20;
 
     private final ReadableDisk local;
     private final List<RemoteDisk> others;
@@ -84,6 +90,11 @@ final class Holders implements CatchUp {
         return Math.max(ends.getOrDefault(log.partition(), 0L), hint(disk, log.partition()));
     }
 
+    /** Whether the chosen replica commits an index within a moment. */
+    boolean soonHas(int partition, long index) throws IOException {
+        return reaches(of(partition), partition, index, LOCAL_PATIENCE);
+    }
+
     /** Takes the logs of a stopped node to their last frames, since any of them may have been acknowledged. */
     void takeWhole(Disk disk) throws IOException {
         for (LogSettings log : logs()) {
@@ -122,8 +133,29 @@ final class Holders implements CatchUp {
                     + String.join(", ", silent));
         }
         boolean isLocal = holding.contains(local) && reaches(local, partition, newest, LOCAL_PATIENCE);
+        if (!isLocal && holding.contains(local)) {
+            requireContinued(best, PartitionFiles.log(partition));
+        }
         holders.put(partition, holding);
         chosen.put(partition, isLocal ? local : best);
+    }
+
+    /** The longest log may be of a history that the other disks have gone back from. */
+    private void requireContinued(ReadableDisk further, LogSettings log) throws IOException {
+        long index = Math.min(hint(local, log.partition()), hint(further, log.partition()));
+        try (LogFeed own = new LogFeed(local, log, BLOCK_BYTES);
+                LogFeed other = new LogFeed(further, log, BLOCK_BYTES)) {
+            if (Stream.of(own.seam(index), other.seam(index))
+                            .flatMap(Optional::stream)
+                            .distinct()
+                            .count()
+                    > 1) {
+                throw new IOException("the replicas of partition " + log.partition()
+                        + " have different histories: stop the node that is quarantined");
+            }
+        } catch (DamagedLogException | NoSuchFileException unreadable) {
+            // A damaged replica proves nothing, and must not prevent the backup of a sound one.
+        }
     }
 
     private static boolean reaches(ReadableDisk disk, int partition, long index, Duration patience) throws IOException {

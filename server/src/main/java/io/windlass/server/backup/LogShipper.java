@@ -2,19 +2,22 @@ package io.windlass.server.backup;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.StoreConfig;
 import io.windlass.server.partitions.Restore;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ships the log of money to the cluster's newest backup while this node is in charge. The repository tells how far it
- * has come, so a new leader goes on there. One thread calls {@link #look}; any thread reads the meter.
+ * Ships the logs of one group to the cluster's newest backup while this node is in charge. The repository tells how far
+ * it has come, so a new leader goes on there. Each group has a thread that calls {@link #look}, so that none waits for
+ * another; any thread reads the meter.
  */
 final class LogShipper {
     private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
@@ -22,88 +25,95 @@ final class LogShipper {
     /** The holders of the partitions are chosen anew this often, since replicas move and nodes return. */
     private static final long RENEWAL_MILLIS = 300_000;
 
+    private final GroupKind group;
     private final StoreConfig config;
     private final BackupSchedule.Sources sources;
     private final BooleanSupplier isInCharge;
-    private final Runnable onSplit;
+    private final Consumer<String> onOutdated;
+    private Optional<BackupSource> source = Optional.empty();
     private Optional<Shipment> shipment = Optional.empty();
     private List<String> backups = List.of();
     private long openedMillis;
 
-    /** The start of the last round that succeeded, or of this node's turn; 0 while it is not in charge. */
-    private volatile long shippedMillis;
+    /** The time up to which the repository is known to have the group; at first the start of this node. */
+    private volatile long shippedMillis = System.currentTimeMillis();
 
-    /** @param onSplit asks for a backup of the new partitions, which the log is shipped to */
-    LogShipper(StoreConfig config, BackupSchedule.Sources sources, BooleanSupplier isInCharge, Runnable onSplit) {
-        this.onSplit = onSplit;
+    private volatile boolean isShipping;
+
+    /** @param onOutdated receives the id of a backup that the logs do not continue */
+    LogShipper(
+            GroupKind group,
+            StoreConfig config,
+            BackupSchedule.Sources sources,
+            BooleanSupplier isInCharge,
+            Consumer<String> onOutdated) {
+        this.group = group;
         this.config = config;
         this.sources = sources;
         this.isInCharge = isInCharge;
+        this.onOutdated = onOutdated;
     }
 
-    void register(MeterRegistry registry) {
-        Gauge.builder("windlass.backup.log.lag.seconds", this::lagSeconds)
-                .description("The time since the log of money was last shipped; 0 on a node that ships none")
+    static void register(List<LogShipper> all, MeterRegistry registry) {
+        Gauge.builder(
+                        "windlass.backup.log.lag.seconds",
+                        () -> all.stream()
+                                .mapToDouble(LogShipper::lagSeconds)
+                                .max()
+                                .orElse(0))
+                .description("The time since the logs of all groups were last shipped; 0 on a node that ships none")
                 .register(registry);
     }
 
     private double lagSeconds() {
-        long since = shippedMillis;
-        return since == 0 ? 0 : (System.currentTimeMillis() - since) / 1e3;
+        return isShipping ? (System.currentTimeMillis() - shippedMillis) / 1e3 : 0;
     }
 
     /** Makes one round. */
     void look() {
-        if (!isInCharge.getAsBoolean()) {
-            shippedMillis = 0;
+        isShipping = isInCharge.getAsBoolean();
+        if (!isShipping) {
             close();
+            shipment = Optional.empty();
             return;
         }
-        long now = System.currentTimeMillis();
-        if (shippedMillis == 0) {
-            shippedMillis = now;
-        }
         try {
-            ship(
-                    new Repository(
-                            config.stores().at(config.schedule().orElseThrow().place())),
-                    now);
+            String place = config.schedule().orElseThrow().place();
+            ship(new Repository(config.stores().at(place)), System.currentTimeMillis());
         } catch (IOException | RuntimeException e) {
-            LOG.error("the log of money was not shipped, and is tried again: {}", Backup.words(e));
+            LOG.error("the log of {} was not shipped, and is tried again: {}", group.groupName(), Backup.words(e));
             close();
         }
     }
 
     private void ship(Repository repository, long now) throws IOException {
         List<String> ids = repository.ids();
-        if (shipment.isEmpty() || !ids.equals(backups) || now - openedMillis > RENEWAL_MILLIS) {
+        boolean needsBase = shipment.isEmpty() || !ids.equals(backups);
+        if (needsBase || source.isEmpty() || source.get().lacksPartitions() || now - openedMillis > RENEWAL_MILLIS) {
             close();
-            BackupSource source = sources.open();
-            String cluster = Restore.cluster(source);
+            source = Optional.of(sources.open());
+            openedMillis = now;
+        }
+        if (needsBase) {
+            String cluster = Restore.cluster(source.get());
             Optional<StoredBackup> base = repository.newest(one -> one.cluster().equals(cluster));
             if (base.isEmpty()) {
                 return;
             }
-            if (!base.get().has(source.lowestOfMoney())) {
-                onSplit.run();
-                return;
-            }
-            shipment = Optional.of(new Shipment(source, ShippedLog.of(base.get())));
+            shipment = Optional.of(new Shipment(base.get(), group));
             backups = ids;
-            openedMillis = now;
+            shippedMillis = Math.min(now, shipment.get().tail().end().toEpochMilli());
         }
-        shipment.get().run(TimeUnit.MILLISECONDS.toNanos(now));
-        shippedMillis = now;
+        if (shipment.get().run(source.get(), Instant.ofEpochMilli(now))) {
+            shippedMillis = now;
+        } else {
+            onOutdated.accept(shipment.get().tail().id());
+            close();
+        }
     }
 
     private void close() {
-        try {
-            if (shipment.isPresent()) {
-                shipment.get().close();
-            }
-        } catch (IOException gone) {
-            // A node that does not answer closes its files by itself.
-        }
-        shipment = Optional.empty();
+        shipment.ifPresent(Shipment::close);
+        source = Optional.empty();
     }
 }

@@ -12,16 +12,19 @@ import io.windlass.edge.files.PeerFiles;
 import io.windlass.edge.store.Daemons;
 import io.windlass.edge.store.StoredDisk;
 import io.windlass.kernel.ports.Disk;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.StoreConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The parts of a node that copy its data elsewhere: the archive's object store, scheduled backups,
@@ -37,8 +40,9 @@ public final class NodeStorage {
     private final Optional<PeerFiles> peers;
     private final ArchiveMover mover;
     private final BackupSchedule schedule;
-    private final LogShipper shipper;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, Daemons.named("storage"));
+    private final List<LogShipper> shippers;
+    private final ScheduledExecutorService threads =
+            Executors.newScheduledThreadPool(2 + GroupKind.values().length, Daemons.named("storage"));
 
     /**
      * @param isInCharge whether this node makes the cluster's scheduled backups now; any thread
@@ -59,7 +63,9 @@ public final class NodeStorage {
         BackupSchedule.Sources sources = () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls));
         this.schedule =
                 new BackupSchedule(store.schedule(), store.stores(), sources, isInCharge, System::currentTimeMillis);
-        this.shipper = new LogShipper(store, sources, isInCharge, schedule::hurry);
+        this.shippers = Stream.of(GroupKind.values())
+                .map(group -> new LogShipper(group, store, sources, isInCharge, schedule::replace))
+                .toList();
     }
 
     /** The data directory as partitions use it. */
@@ -70,7 +76,7 @@ public final class NodeStorage {
     public void register(MeterRegistry registry) {
         schedule.register(registry);
         new BackupStamp(files.root()).register(registry);
-        shipper.register(registry);
+        LogShipper.register(shippers, registry);
         mover.register(registry);
     }
 
@@ -80,7 +86,7 @@ public final class NodeStorage {
             repeat(schedule::look, LOOK_SECONDS);
         }
         if (config.store().shippingSeconds() > 0) {
-            repeat(shipper::look, config.store().shippingSeconds());
+            shippers.forEach(shipper -> repeat(shipper::look, config.store().shippingSeconds()));
         }
         if (config.store().archive().isPresent()) {
             repeat(() -> mover.move(threads::isShutdown), OFFLOAD_SECONDS);

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,10 +109,10 @@ public final class RestoreCommand extends Subcommand {
             throws IOException {
         StoredBackup backup = repository.open(id.isPresent() ? id.get() : choose(repository, until));
         Optional<ShippedLog> shipped = Optional.empty();
-        Instant end = end(backup);
+        Instant end = backup.end();
         if (!isWithoutLog && until.orElse(Instant.MAX).isAfter(end)) {
             shipped = Optional.of(ShippedLog.of(backup));
-            end = end(shipped.get().tail());
+            end = shipped.get().tail().end();
         }
         refuseIfAfter(until, end);
         return new RestoreRun(backup.manifest(), backup, shipped, isDrill, bar())
@@ -138,7 +137,7 @@ public final class RestoreCommand extends Subcommand {
                 throw new VerbFailure(damage.code(), damage.getMessage() + "; name another one with --id");
             }
             clusters.add(backup.cluster());
-            if (until.isPresent() && !end(backup).isBefore(until.get())) {
+            if (until.isPresent() && !backup.end().isBefore(until.get())) {
                 chosen = one;
             }
         }
@@ -149,12 +148,6 @@ public final class RestoreCommand extends Subcommand {
                     + " clusters: name one with --id, from windlass backup --list");
         }
         return chosen;
-    }
-
-    /** The time up to which a backup has all events. */
-    private static Instant end(StoredBackup backup) {
-        return Collections.max(
-                List.of(backup.time(), Instant.parse(backup.manifest().moment())));
     }
 
     private static void refuseIfAfter(Optional<Instant> until, Instant end) throws VerbFailure {

@@ -15,13 +15,18 @@ import io.windlass.server.systems.ReplayedFeatures;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds where the logs of a backup end so that those of each group fit together. */
-record RestoreCut(BackupManifest manifest, ProgressBar bar) {
+/**
+ * Finds where the logs of a backup end so that those of each group fit together.
+ *
+ * @param shipped the manifests of the groups that have a shipped log
+ */
+record RestoreCut(BackupManifest manifest, Map<GroupKind, BackupManifest> shipped, ProgressBar bar) {
     /** The files of the partitions that are restored, and the last events of those that may not be whole. */
     record Cut(ReadableDisk disk, Map<Integer, Long> sequences) {}
 
@@ -29,13 +34,28 @@ record RestoreCut(BackupManifest manifest, ProgressBar bar) {
         Cut cut = cutMoney(disk, until);
         for (GroupKind group : GroupKind.values()) {
             List<LogSettings> logs = logs(disk, group);
-            if (group != GroupKind.MONEY && logs.size() > 1 && !manifest.isExact()) {
+            Instant end = moment(group, until);
+            boolean isEarlier = end.isBefore(moment(group, Optional.empty()));
+            boolean mayNotFit = logs.size() > 1 && !newest(group).isExact();
+            if (group != GroupKind.MONEY && (isEarlier || mayNotFit)) {
                 var features = ReplayedFeatures.of(disk).get(logs.get(0).partition());
-                CausalCut.find(disk, logs, features, nanos(Instant.parse(manifest.moment())))
+                CausalCut.find(disk, logs, features, nanos(end), isEarlier ? nanos(end) : Long.MAX_VALUE)
                         .forEach(last -> cut.sequences.put(last.partition(), last.sequence()));
             }
         }
         return cut;
+    }
+
+    /** The manifest with the last events of a group. */
+    BackupManifest newest(GroupKind group) {
+        return shipped.getOrDefault(group, manifest);
+    }
+
+    /** The time that a group is restored as of. Only money can go back before the backup. */
+    Instant moment(GroupKind group, Optional<Instant> until) {
+        Instant end = Instant.parse(newest(group).moment());
+        return until.filter(time -> group == GroupKind.MONEY || (shipped.containsKey(group) && time.isBefore(end)))
+                .orElse(end);
     }
 
     /** A time before a split brings back the partitions of that time. */
@@ -67,8 +87,12 @@ record RestoreCut(BackupManifest manifest, ProgressBar bar) {
         return new Cut(disk, sequences);
     }
 
-    private static List<LogSettings> logs(ReadableDisk disk, GroupKind group) throws IOException {
-        return BackupSource.partitions(disk).stream()
+    static List<LogSettings> logs(ReadableDisk disk, GroupKind group) throws IOException {
+        return logs(BackupSource.partitions(disk), group);
+    }
+
+    static List<LogSettings> logs(Collection<Integer> partitions, GroupKind group) {
+        return partitions.stream()
                 .filter(partition -> GroupKind.having(partition) == group)
                 .map(PartitionFiles::log)
                 .toList();

@@ -8,13 +8,16 @@ import io.windlass.kernel.backup.DirectoryCopy;
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.server.config.GroupCounts;
+import io.windlass.server.config.GroupKind;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,13 +36,18 @@ record RestoreRun(
 
     /** Fills and publishes {@code target}, and returns the summary. */
     JsonObject into(NewDirectory target, Optional<Instant> until) throws IOException {
-        BackupManifest newest = shipped.map(log -> log.tail().manifest()).orElse(manifest);
-        RestoreCut.Cut cut = new RestoreCut(manifest, bar).cut(shipped.isPresent() ? shipped.get() : backup, until);
+        Map<GroupKind, BackupManifest> tails = new EnumMap<>(GroupKind.class);
+        shipped.ifPresent(log -> log.tails().forEach((group, tail) -> tails.put(group, tail.manifest())));
+        RestoreCut ends = new RestoreCut(manifest, tails, bar);
+        SortedMap<Integer, Long> newest = manifest.sequences();
+        newest.replaceAll((partition, last) ->
+                ends.newest(GroupKind.having(partition)).sequences().get(partition));
+        RestoreCut.Cut cut = ends.cut(shipped.isPresent() ? shipped.get() : backup, until);
         ReadableDisk logs = cut.disk();
-        SortedMap<Integer, Long> sequences = newest.sequences();
+        SortedMap<Integer, Long> sequences = new TreeMap<>(newest);
         sequences.putAll(cut.sequences());
         sequences.keySet().retainAll(BackupSource.partitions(logs));
-        long dropped = RestoreCut.dropped(newest.sequences(), sequences);
+        long dropped = RestoreCut.dropped(newest, sequences);
         var moved = new TreeMap<>(sequences);
         manifest.sequences().forEach(moved::remove);
         var whole = new TreeMap<>(manifest.sequences());
@@ -54,15 +62,20 @@ record RestoreRun(
         if (isDrill) {
             target.append(GroupCounts.FILE, StandardCharsets.UTF_8.encode(GroupCounts.DRILL));
         }
-        Instant moment = until.orElse(Instant.parse(newest.moment()));
+        Instant moment = ends.moment(GroupKind.MONEY, until);
         BackupManifest restored = BackupManifest.of(RestoreCut.nanos(moment), sequences, target.written());
         // With the manifest, the first start begins a new cluster.
         target.append(BackupManifest.NAME, ByteBuffer.wrap(restored.encode()));
         target.publish();
-        return new JsonObject()
+        JsonObject summary = new JsonObject()
                 .put("files", restored.files().size())
                 .put("bytes", restored.bytes())
-                .put("moment", restored.moment())
+                .put("moment", restored.moment());
+        sequences.keySet().stream()
+                .map(GroupKind::having)
+                .forEach(group -> summary.put(
+                        group.groupName() + "_moment", ends.moment(group, until).toString()));
+        return summary.put("backup_moment", manifest.moment())
                 .put("positions", restored.positions())
                 .put("dropped_events", dropped);
     }

@@ -7,7 +7,10 @@ import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.VerbFailure;
+import io.windlass.server.config.GroupKind;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,44 +18,72 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * A backup with the frames of money that were shipped after it, read as one data directory. They are further segments,
- * with a newer commit hint and replica record, whose chunks and manifest lie in {@code logs/ID}.
+ * A backup with the frames that were shipped after it, read as one data directory. They are further segments, with a
+ * newer commit hint and replica record. The chunks and the manifest of money lie in {@code logs/ID}, and those of
+ * another group in {@code logs/ID/GROUP}.
  *
- * @param tail the shipped files; none at first
+ * @param tails the shipped files of the groups that have any
  */
-record ShippedLog(StoredBackup base, StoredBackup tail) implements ReadableDisk {
+record ShippedLog(StoredBackup base, Map<GroupKind, StoredBackup> tails) implements ReadableDisk {
     static final String FOLDER = "logs";
 
     private static final String MANIFEST = "/manifest";
 
     static ShippedLog of(StoredBackup base) throws IOException {
-        String folder = FOLDER + "/" + base.id();
-        Optional<byte[]> content = base.store().get(folder + MANIFEST);
-        try {
-            BackupManifest manifest = content.isPresent()
-                    ? BackupManifest.decode(content.get())
-                    : new BackupManifest(
-                                    base.manifest().moment(), base.manifest().positions(), List.of())
-                            .with(new BackupManifest.Stored(base.cluster(), Map.of()));
-            return new ShippedLog(base, new StoredBackup(base.store(), base.id(), manifest, folder));
-        } catch (VerbFailure damage) {
-            throw new VerbFailure(
-                    ExitCode.UNSOUND,
-                    "the object " + folder + MANIFEST
-                            + " is damaged: delete it, and the backup is whole without its shipped log");
-        }
+        return of(base, List.of(GroupKind.values()));
     }
 
-    /** Writes the manifest. Its files have no sums, since they grow; their chunks and frames do. */
-    ShippedLog publish(long timeNanos, SortedMap<Integer, Long> sequences, Map<String, List<StoredChunk>> chunks)
+    static ShippedLog of(StoredBackup base, List<GroupKind> groups) throws IOException {
+        Map<GroupKind, StoredBackup> tails = new EnumMap<>(GroupKind.class);
+        for (GroupKind group : groups) {
+            String key = folder(base, group) + MANIFEST;
+            Optional<byte[]> content = base.store().get(key);
+            try {
+                if (content.isPresent()) {
+                    tails.put(group, tailOf(base, group, BackupManifest.decode(content.get())));
+                }
+            } catch (VerbFailure damage) {
+                throw new VerbFailure(
+                        ExitCode.UNSOUND,
+                        "the object " + key
+                                + " is damaged: delete it, and the backup is whole without its shipped log");
+            }
+        }
+        return new ShippedLog(base, tails);
+    }
+
+    /** The shipped files of money. */
+    StoredBackup tail() {
+        return tail(GroupKind.MONEY);
+    }
+
+    /** The shipped files of a group; none at first. */
+    StoredBackup tail(GroupKind group) {
+        BackupManifest empty = new BackupManifest(
+                        base.manifest().moment(), base.manifest().positions(), List.of())
+                .with(new BackupManifest.Stored(base.cluster(), Map.of()));
+        return tails.getOrDefault(group, tailOf(base, group, empty));
+    }
+
+    /** Writes the manifest of a group. Its files have no sums, since they grow; their chunks and frames do. */
+    ShippedLog publish(
+            GroupKind group, Instant time, SortedMap<Integer, Long> sequences, Map<String, List<StoredChunk>> chunks)
             throws IOException {
         List<Written> files = chunks.keySet().stream()
                 .map(path -> new Written(path, new FileSum.Value(bytes(chunks.get(path)), "-", "-")))
                 .toList();
-        BackupManifest manifest =
-                BackupManifest.of(timeNanos, sequences, files).with(new BackupManifest.Stored(base.cluster(), chunks));
-        base.store().put(tail.folder() + MANIFEST, manifest.encode());
-        return new ShippedLog(base, new StoredBackup(base.store(), base.id(), manifest, tail.folder()));
+        BackupManifest manifest = BackupManifest.of(RestoreCut.nanos(time), sequences, files)
+                .with(new BackupManifest.Stored(base.cluster(), chunks));
+        base.store().put(folder(base, group) + MANIFEST, manifest.encode());
+        return new ShippedLog(base, Map.of(group, tailOf(base, group, manifest)));
+    }
+
+    private static StoredBackup tailOf(StoredBackup base, GroupKind group, BackupManifest manifest) {
+        return new StoredBackup(base.store(), base.id(), manifest, folder(base, group));
+    }
+
+    private static String folder(StoredBackup base, GroupKind group) {
+        return FOLDER + "/" + base.id() + (group == GroupKind.MONEY ? "" : "/" + group.groupName());
     }
 
     static long bytes(List<StoredChunk> chunks) {
@@ -61,7 +92,8 @@ record ShippedLog(StoredBackup base, StoredBackup tail) implements ReadableDisk 
 
     @Override
     public List<String> list(String directory) {
-        return Stream.concat(base.list(directory).stream(), tail.list(directory).stream())
+        return Stream.concat(Stream.of(base), tails.values().stream())
+                .flatMap(part -> part.list(directory).stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -78,6 +110,9 @@ record ShippedLog(StoredBackup base, StoredBackup tail) implements ReadableDisk 
     }
 
     private StoredBackup having(String path) {
-        return tail.chunks().containsKey(path) ? tail : base;
+        return tails.values().stream()
+                .filter(tail -> tail.chunks().containsKey(path))
+                .findAny()
+                .orElse(base);
     }
 }

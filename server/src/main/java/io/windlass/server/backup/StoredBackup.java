@@ -8,6 +8,7 @@ import io.windlass.kernel.ports.ReadableDisk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,11 @@ record StoredBackup(ObjectStore store, String id, BackupManifest manifest, Strin
     /** The time at which it began. */
     Instant time() {
         return Repository.timeOf(id);
+    }
+
+    /** The time up to which it has all events. */
+    Instant end() {
+        return Collections.max(List.of(time(), Instant.parse(manifest.moment())));
     }
 
     @Override

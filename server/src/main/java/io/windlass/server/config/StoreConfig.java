@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param archive the place to which the archive moves, if it does
  * @param cacheBytes the limit of the cache of what is read from there
  * @param schedule empty if no backups are scheduled
- * @param shippingSeconds the pause between two shipments of the log of money; 0 for none
+ * @param shippingSeconds the pause between two shipments of the logs; 0 for none
  * @param stores opens any place
  */
 public record StoreConfig(

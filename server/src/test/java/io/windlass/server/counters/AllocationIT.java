@@ -38,8 +38,7 @@ class AllocationIT {
 
     @BeforeEach
     void start(@TempDir Path data) throws Exception {
-        node = threads.start(
-                data, "binary.port=" + binaryPort, "resp.port=" + redisPort, "log.segment.bytes=33554432");
+        node = threads.start(data, "binary.port=" + binaryPort, "resp.port=" + redisPort, "log.segment.bytes=33554432");
         client = node.client();
         client.put("/v1/accounts/bank", Bodies.unstriped()).expect(201);
         client.put("/v1/accounts/shop", Bodies.account("customer")).expect(201);

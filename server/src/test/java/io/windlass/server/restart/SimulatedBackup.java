@@ -35,7 +35,8 @@ final class SimulatedBackup {
         }
         SimulatedDisk copied = backup.disk();
         MemoryTarget restored = new MemoryTarget();
-        for (Moment last : CausalCut.find(copied, logs, group.machines.get(0).features(), group.time.epochNanos())) {
+        for (Moment last : CausalCut.find(
+                copied, logs, group.machines.get(0).features(), group.time.epochNanos(), Long.MAX_VALUE)) {
             new DirectoryCopy(copied, restored, UNSEEN).copyUpTo(logs.get(last.partition() - 1), last.sequence());
         }
         return restored.disk();

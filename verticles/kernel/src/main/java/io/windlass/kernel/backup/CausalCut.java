@@ -50,13 +50,15 @@ public final class CausalCut {
      *
      * @param logs of all partitions of the group, the lowest first
      * @param endNanos the moment of the backup
+     * @param untilNanos later frames are left out; no snapshot may have any
      */
-    public static List<Moment> find(ReadableDisk disk, List<LogSettings> logs, List<Feature<?>> features, long endNanos)
+    public static List<Moment> find(
+            ReadableDisk disk, List<LogSettings> logs, List<Feature<?>> features, long endNanos, long untilNanos)
             throws IOException {
         CausalCut cut = new CausalCut(endNanos - WINDOW_NANOS);
         try {
             for (LogSettings log : logs) {
-                cut.add(LogReplay.keepingIds(disk, log, features, Long.MAX_VALUE));
+                cut.add(LogReplay.keepingIds(disk, log, features, Long.MAX_VALUE), untilNanos);
             }
             features.forEach(cut::watch);
             for (Optional<Cursor> next = cut.next(); next.isPresent(); next = cut.next()) {
@@ -72,8 +74,8 @@ public final class CausalCut {
         }
     }
 
-    private void add(LogReplay replay) {
-        Cursor cursor = new Cursor(replay);
+    private void add(LogReplay replay, long untilNanos) {
+        Cursor cursor = new Cursor(replay, untilNanos);
         cursors.add(cursor);
         // The parents had nothing in flight when they ended, and their events have no causes among the children.
         while (replay.written().partition() != replay.newest().partition() && cursor.has(0)) {
@@ -133,9 +135,11 @@ public final class CausalCut {
     private static final class Cursor {
         private final LogReplay replay;
         private final List<Consensus.Proposal> frames = new ArrayList<>();
+        private final long untilNanos;
         private int applied;
 
-        Cursor(LogReplay replay) {
+        Cursor(LogReplay replay, long untilNanos) {
+            this.untilNanos = untilNanos;
             this.replay = replay;
         }
 
@@ -150,7 +154,7 @@ public final class CausalCut {
                     applied = 0;
                     frames.addAll(block.get().frames());
                 }
-                return true;
+                return frame(ahead).timeNanos() <= untilNanos;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

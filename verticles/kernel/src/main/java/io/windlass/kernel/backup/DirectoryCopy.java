@@ -40,7 +40,7 @@ public record DirectoryCopy(
         List<PartitionCopy> copies = new ArrayList<>();
         ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
         for (LogSettings log : logs) {
-            copies.add(new PartitionCopy(this, log, block));
+            copies.add(new PartitionCopy(this, log, block, HeldFiles.FILES_MAX));
         }
         try {
             return copyAll(copies);
@@ -51,9 +51,9 @@ public record DirectoryCopy(
         }
     }
 
-    /** Copies a partition that keeps its events up to the frame that ends with {@code last}. */
+    /** Copies a partition whose files stay as they are, up to the frame that ends with {@code last}. */
     public CopiedPartition copyUpTo(LogSettings log, long last) throws IOException {
-        try (PartitionCopy copy = new PartitionCopy(this, log, ByteBuffer.allocate(BLOCK_BYTES))) {
+        try (PartitionCopy copy = new PartitionCopy(this, log, ByteBuffer.allocate(BLOCK_BYTES), 0)) {
             copy.begin(last);
             copy.copyCommitted();
             return copy.finish();

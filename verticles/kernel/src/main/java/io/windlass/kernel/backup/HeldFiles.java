@@ -18,19 +18,21 @@ import java.util.TreeSet;
  */
 final class HeldFiles implements ReadableDisk, Closeable {
     /** Leaves file descriptors for the rest. Further files are opened when they are read. */
-    private static final int FILES_MAX = 2_000;
+    static final int FILES_MAX = 2_000;
 
     private final ReadableDisk disk;
+    private final int filesMax;
     private final Map<String, DiskReader> held = new HashMap<>();
 
-    HeldFiles(ReadableDisk disk) {
+    HeldFiles(ReadableDisk disk, int filesMax) {
+        this.filesMax = filesMax;
         this.disk = disk;
     }
 
     /** Holds the segments of a log, the newest first. */
     void hold(LogSettings log) throws IOException {
         List<Long> segments = log.plainSegments(disk);
-        for (int i = segments.size() - 1; i >= 0 && held.size() < FILES_MAX; i--) {
+        for (int i = segments.size() - 1; i >= 0 && held.size() < filesMax; i--) {
             String path = log.path(segments.get(i));
             try {
                 if (!held.containsKey(path)) {

@@ -36,14 +36,14 @@ final class PartitionCopy implements Closeable {
     private Optional<ReplicaCopy> replica = Optional.empty();
     private long committed;
 
-    PartitionCopy(DirectoryCopy whole, LogSettings settings, ByteBuffer block) {
+    PartitionCopy(DirectoryCopy whole, LogSettings settings, ByteBuffer block, int heldMax) {
         this.disk = whole.disk();
         this.settings = settings;
         this.target = whole.target();
         this.progress = whole.progress();
         this.catchUp = whole.catchUp();
         this.earlier = whole.earlier();
-        this.held = new HeldFiles(disk);
+        this.held = new HeldFiles(disk, heldMax);
         this.log = new LogCopy(held, settings, target, block);
     }
 
