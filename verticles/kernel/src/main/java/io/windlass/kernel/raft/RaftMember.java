@@ -239,6 +239,11 @@ final class RaftMember {
             case TIME -> clocks.heard(envelope, source);
             case DIGEST -> stopIf(digests.isAlone(envelope, source));
 
+            case APPEND -> {
+                var append = (AppendEntriesRequest) reader.read(envelope, bytes, source);
+                new AppendSeam(tail, feed, record(), appliedIndex()).check(append, MessageReader.stamp(bytes, source));
+                handle(append);
+            }
             default -> handle(reader.read(envelope, bytes, source));
         }
     }
@@ -315,6 +320,10 @@ final class RaftMember {
     }
 
     private void matched(AppendEntriesSuccessResponse response) {
+        // Only a member with another history has more than its leader.
+        if (!tail.reaches(response.getLastLogIndex())) {
+            return;
+        }
         supply.matched(response);
         majority.count(response, node.getEffectiveMembers().getVotingMembers()).forEach(node::handle);
     }

@@ -148,7 +148,9 @@ final class Supply {
                 return;
             }
         }
-        send(receiver, writer.old(envelope(receiver), snapshot.getTerm(), head, new byte[0]));
+        send(
+                receiver,
+                writer.old(envelope(receiver), snapshot.getTerm(), head, new byte[0], tail.stamp(head.previous())));
     }
 
     /** Sends the entries for {@code head}; false if a learner has to pause, or they are gone. */
@@ -180,7 +182,12 @@ final class Supply {
         AppendHead known = head.behind(previous, frames.get().previous().term()).committing(applied.getAsLong());
         send(
                 receiver,
-                writer.old(envelope(receiver), inTerm, known, frames.get().bytes()));
+                writer.old(
+                        envelope(receiver),
+                        inTerm,
+                        known,
+                        frames.get().bytes(),
+                        frames.get().previous().stamp()));
         return true;
     }
 

@@ -2,6 +2,7 @@ package io.windlass.kernel.raft;
 
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.kernel.raft.replica.DiskStep;
 import io.windlass.kernel.raft.replica.RaftSettings;
 import io.windlass.kernel.raft.replica.ReplicaPlacement;
 import io.windlass.kernel.raft.replica.ReplicaRecord;
@@ -69,7 +70,7 @@ final class GroupRun {
         return run;
     }
 
-    private static LogSettings log() {
+    static LogSettings log() {
         return new LogSettings("p/1", 1, 16_384, 1_024, 2_048);
     }
 
@@ -253,5 +254,19 @@ final class GroupRun {
 
     SimulatedDisk disk(String name) {
         return disks.get(name);
+    }
+
+    /** Takes a snapshot of a node's disk. The result puts the disk back to it, while the node is down. */
+    DiskStep snapshot(String name) {
+        Map<String, byte[]> files = new TreeMap<>();
+        disk(name)
+                .paths()
+                .forEach(path -> files.put(path, disk(name).content(path).bytes()));
+        return () -> {
+            wipe(name);
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                disk(name).replace(file.getKey(), file.getValue());
+            }
+        };
     }
 }

@@ -28,6 +28,7 @@ final class MemberRun implements Consensus.Listener {
     private final RaftConsensus consensus;
     private final String name;
     private final List<String> told = new ArrayList<>();
+    private final List<Long> history = new ArrayList<>();
     private Optional<ReplicaLink.Receiver> receiver = Optional.empty();
     private Optional<String> leader = Optional.empty();
     private boolean alive = true;
@@ -129,6 +130,11 @@ final class MemberRun implements Consensus.Listener {
         return committed;
     }
 
+    /** The times of its committed events, each of which has its own. */
+    List<Long> history() {
+        return history;
+    }
+
     String name() {
         return name;
     }
@@ -147,6 +153,7 @@ final class MemberRun implements Consensus.Listener {
     public void committed(int inTerm, Consensus.Proposal events, FrameLocation place) {
         Invariant.hold(events.firstSequence() == committed + 1, "a gap in " + this);
         committed = events.firstSequence();
+        history.add(events.timeNanos());
     }
 
     @Override

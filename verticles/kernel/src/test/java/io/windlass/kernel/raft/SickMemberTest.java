@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.kernel.simulation.SimulatedDisk;
+import io.windlass.kernel.raft.replica.DiskStep;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,16 +57,11 @@ class SickMemberTest {
     @Test
     void aMemberWhoseDiskWasRolledBackStops() throws IOException {
         String name = group.follower();
-        SimulatedDisk old = group.disk(name);
-        Map<String, byte[]> files = new TreeMap<>();
-        old.paths().forEach(path -> files.put(path, old.content(path).bytes().clone()));
+        DiskStep goBack = group.snapshot(name);
         group.commit();
         group.converge();
         group.kill(name, false);
-        group.wipe(name);
-        for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            group.disk(name).replace(file.getKey(), file.getValue());
-        }
+        goBack.run();
 
         MemberRun stale = group.start(name);
 

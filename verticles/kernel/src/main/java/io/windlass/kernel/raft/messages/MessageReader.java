@@ -6,6 +6,7 @@ import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.RaftMessage;
 import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.raft.replica.Member;
@@ -56,6 +57,11 @@ public final class MessageReader {
                         .build();
             default -> election(envelope.kind(), sender, term, source);
         };
+    }
+
+    /** The stamp of the append that was just read, or 0. Its frames take a multiple of eight bytes. */
+    public static int stamp(byte[] bytes, Source source) {
+        return source.remaining() % Long.BYTES == 0 ? 0 : LittleEndian.u32(bytes, bytes.length - Integer.BYTES);
     }
 
     private RaftMessage election(Envelope.Kind kind, RaftEndpoint sender, int term, Source source) {

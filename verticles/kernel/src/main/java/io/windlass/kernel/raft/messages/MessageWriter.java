@@ -24,7 +24,7 @@ import java.util.List;
  * <pre>
  *   all        term u32, then
  *   APPEND     previous index u64 | previous term u32 | commit index u64 | query u64 | flow u64
- *              | frames as they stand in the log
+ *              | frames as they stand in the log | stamp of the log before them u32, which 0.4.0 omits and ignores
  *   APPENDED   last index u64 | query u64 | flow u64
  *   REFUSED    next index wanted u64 | query u64 | flow u64
  *   VOTE       last term u32 | last index u64 | sticky u8
@@ -51,8 +51,8 @@ public final class MessageWriter {
     }
 
     /** Encodes an append of raw {@code frames} from the log, which MicroRaft no longer holds. */
-    public List<byte[]> old(Envelope envelope, int term, AppendHead head, byte[] frames) {
-        return List.of(head.write(envelope.open(64).u32(term)).toBytes(), frames);
+    public List<byte[]> old(Envelope envelope, int term, AppendHead head, byte[] frames, int stamp) {
+        return List.of(head.write(envelope.open(64).u32(term)).toBytes(), frames, trailer(stamp));
     }
 
     private List<byte[]> append(AppendEntriesRequest append, String receiver) throws IOException {
@@ -72,7 +72,12 @@ public final class MessageWriter {
             parts.add(header.padding(payload));
             bytes += header.length();
         }
+        parts.add(trailer(tail.stamp(append.getPreviousLogIndex())));
         return parts;
+    }
+
+    private static byte[] trailer(int stamp) {
+        return new Sink(Integer.BYTES).u32(stamp).toBytes();
     }
 
     private static Sink small(RaftMessage message, String receiver) {

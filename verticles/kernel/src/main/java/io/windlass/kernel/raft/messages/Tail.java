@@ -92,6 +92,23 @@ public final class Tail {
         return Optional.ofNullable(frames.get(index));
     }
 
+    /** The newest stamp among the frames up to {@code index}; 0 if none is at hand. */
+    public int stamp(long index) {
+        for (var frame = frames.get(index);
+                frame != null;
+                frame = frames.get(frame.header().index() - 1)) {
+            if (frame.header().stamp() != 0) {
+                return frame.header().stamp();
+            }
+        }
+        return 0;
+    }
+
+    /** Whether the log is as long as {@code index}. */
+    public boolean reaches(long index) {
+        return index <= durableIndex || frames.containsKey(index);
+    }
+
     /** Passes each frame's index and location to {@code receiver}. */
     public void places(BiConsumer<Long, FrameLocation> receiver) {
         frames.forEach((index, frame) -> receiver.accept(index, frame.place()));
