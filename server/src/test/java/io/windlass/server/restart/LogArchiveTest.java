@@ -19,6 +19,7 @@ import io.windlass.kernel.simulation.MemoryTarget;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.snapshot.SnapshotDigests;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,55 @@ class LogArchiveTest {
         assertTrue(machine.transfer("t-new", "bank", "alice").isAccepted());
         disk.repair(LOG.path(1));
         awaitRound("damaged 0");
+    }
+
+    @Test
+    void aDiskThatWentBackDoesNotStartBesideLaterArchivedSegments() throws IOException {
+        SimulatedDisk old = snapshot();
+        for (int i = 0; i < TRANSFERS; i++) {
+            machine.transfer("lost-" + i, "bank", "alice");
+        }
+        nextDay();
+        mountArchive(old);
+
+        String failure = boot(old).note("failed").orElse("");
+
+        assertTrue(failure.contains("the archive is ahead of the log"), failure);
+    }
+
+    @Test
+    void aReplayDoesNotBeginWithTheDailySnapshotOfAnotherHistory() throws IOException {
+        SimulatedDisk old = snapshot();
+        machine.transfer("lost", "bank", "alice");
+        nextDay();
+        machine.transfer("t-morning", "bank", "alice");
+        machine.time().settle();
+        mountArchive(old);
+
+        Machine again = boot(old);
+        again.transfer("back-1", "alice", "bank");
+        again.transfer("back-2", "alice", "bank");
+        again.time().settle();
+
+        assertEquals(
+                again.partition().digest(), Replayed.digest(new LogReplay(old, LOG, features, false, Long.MAX_VALUE)));
+    }
+
+    private SimulatedDisk snapshot() throws IOException {
+        MemoryTarget copy = new MemoryTarget();
+        disk.paths()
+                .forEach(path ->
+                        copy.append(path, ByteBuffer.wrap(disk.content(path).bytes())));
+        return copy.disk();
+    }
+
+    /** The archive lies on a disk of its own, which has not gone back. */
+    private void mountArchive(SimulatedDisk old) throws IOException {
+        for (String path : disk.paths()) {
+            if (path.startsWith(LOG.archiveDirectory())) {
+                old.replace(path, disk.content(path).bytes());
+            }
+        }
     }
 
     private void flipEachByte() throws IOException {

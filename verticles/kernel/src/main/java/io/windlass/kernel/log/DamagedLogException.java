@@ -33,6 +33,14 @@ public final class DamagedLogException extends CorruptFileException {
                         + " or the disk: then the log is complete, so delete " + marker + ".");
     }
 
+    /** An archive on a disk of its own has kept a history that the log has gone back from. */
+    static DamagedLogException ofArchive(LogSettings log, long segment) {
+        return new DamagedLogException(
+                log.archiveDirectory(),
+                "the archive is ahead of the log, from " + log.archivePath(segment) + " on",
+                "If the data disk has gone back to a snapshot, move this file and the later ones elsewhere.");
+    }
+
     String file() {
         return file;
     }

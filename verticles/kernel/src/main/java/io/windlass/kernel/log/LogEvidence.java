@@ -99,6 +99,16 @@ final class LogEvidence {
         }
     }
 
+    /** Throws if the archive goes on after the last segment: the log would grow into files of another history. */
+    void refuseIfArchivedAfter(long last) throws IOException {
+        List<Long> plain = settings.plainSegments(disk);
+        for (long segment : settings.segments(disk)) {
+            if (segment > last && !plain.contains(segment)) {
+                throw DamagedLogException.ofArchive(settings, segment);
+            }
+        }
+    }
+
     private boolean isFollowed(long segment) throws IOException {
         for (String name : disk.list(settings.directory())) {
             if (SegmentHeader.isName(name)

@@ -98,6 +98,7 @@ public final class LogRecovery implements Closeable {
         if (!(file instanceof DiskFile last)) {
             throw new DamagedLogException(settings.path(nextIndex), 0, "the file is missing");
         }
+        evidence.refuseIfArchivedAfter(segment);
         long window = (long) settings.unsyncedBytesMax() + settings.frameBytesMax();
         if (Zeros.write(last, offset, Math.min(file.bytes(), offset + window))) {
             last.sync();

@@ -2,6 +2,8 @@ package io.windlass.kernel.snapshot;
 
 import io.windlass.kernel.archive.Filters;
 import io.windlass.kernel.log.History;
+import io.windlass.kernel.log.LogFrameHeader;
+import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReadableDisk;
 import io.windlass.kernel.table.Tables;
@@ -23,9 +25,15 @@ public final class ReplayStart {
      */
     public static Optional<Loaded> load(ReadableDisk disk, LogSettings log, Tables tables, long untilNanos)
             throws IOException {
-        Optional<Loaded> daily = loadNewest(disk, SnapshotFiles.daily(log), tables, untilNanos);
-        if (daily.isPresent() || log.firstSegment(disk) == 1) {
-            return daily;
+        SnapshotFiles daily = new SnapshotFiles(disk, SnapshotFiles.daily(log));
+        for (long sequence : daily.sequences()) {
+            Manifest manifest = daily.manifest(sequence);
+            if (manifest.last().timeNanos() <= untilNanos && hasFrame(disk, log, manifest.last())) {
+                return Optional.of(load(daily, manifest, tables));
+            }
+        }
+        if (log.firstSegment(disk) == 1) {
+            return Optional.empty();
         }
         SnapshotFiles files = new SnapshotFiles(disk, log);
         long oldest = files.sequences().stream()
@@ -63,6 +71,16 @@ public final class ReplayStart {
                 .filter(segment -> segment <= oldestEntry + 1)
                 .max()
                 .orElse(0);
+    }
+
+    /** The archive may lie on another disk, and keep the snapshots of a history that the log has gone back from. */
+    private static boolean hasFrame(ReadableDisk disk, LogSettings log, Manifest.Last last) {
+        try (LogReader reader = new LogReader(disk, log)) {
+            LogFrameHeader header = reader.header(last.place());
+            return header.index() == last.index() && header.timeNanos() == last.timeNanos();
+        } catch (IOException noFrameThere) {
+            return false;
+        }
     }
 
     private static Loaded load(SnapshotFiles files, Manifest manifest, Tables tables) throws IOException {
