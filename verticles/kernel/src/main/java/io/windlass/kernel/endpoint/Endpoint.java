@@ -3,6 +3,7 @@ package io.windlass.kernel.endpoint;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.Since;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record Endpoint<S>(
         Optional<Field<String>> id,
         Verb<S> verb,
         int bodyBytes,
-        boolean isRepeatable) {
+        @Since(5) boolean isRepeatable) {
 
     /** Creates an endpoint with the default body limit. */
     public Endpoint(

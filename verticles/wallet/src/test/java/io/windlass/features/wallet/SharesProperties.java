@@ -45,7 +45,7 @@ class SharesProperties {
         cents.putAll(Map.of(BUYER, 1_000_000L, SELLER, 100_000L, in(3), 1_000L, in(4), 1_000L, "fees", 0L));
         for (int order = 0; order < 15; order++) {
             String id = "o" + order;
-            long total = 1 + random.nextInt(random.nextBoolean() ? 12 : 20_000);
+            long total = 1L + random.nextInt(random.nextBoolean() ? 12 : 20_000);
             List<Due> dues = draw(total);
             pay(id, total, dues);
             long[] paid = checkShares(id, total, dues);
@@ -137,7 +137,7 @@ class SharesProperties {
     private void refund(String id, List<Due> dues, long[] left) {
         for (int round = 0; round < 4; round++) {
             int leg = random.nextInt(left.length);
-            long amount = 1 + random.nextInt((int) left[leg] + 1);
+            long amount = 1L + random.nextInt((int) left[leg] + 1);
             String answer = reverse(id, id + "-" + round, "leg", (long) leg, "amount", text(amount));
             assertEquals(amount <= left[leg], answer.contains("SUCCEEDED"), answer);
             if (amount <= left[leg]) {
