@@ -214,6 +214,7 @@ final class BankFile {
     private List<BankEntry> entries(BankOptions.Minus minus, BankOptions.ChargedFee charged)
             throws UnclearFileException {
         List<BankEntry> entries = new ArrayList<>();
+        boolean ignoresNet = !heading.has(Column.FEE) && balancesJudgeNet(minus);
         for (int i = 0; i < amounts.size(); i++) {
             Row row = rows.bookings().get(i);
             BigDecimal amount = signs.value(amounts.get(i), minus, decimal);
@@ -225,7 +226,7 @@ final class BankFile {
                     heading.cell(row, Column.DESCRIPTION),
                     heading.cell(row, Column.PARTY),
                     amount,
-                    fee(row, amount, net(row, amount), charged),
+                    fee(row, amount, ignoresNet ? Optional.empty() : net(row, amount), charged),
                     currency(row, amounts.get(i).amount()),
                     value(row, Column.BALANCE)));
         }
@@ -234,6 +235,21 @@ final class BankFile {
             Collections.reverse(entries);
         }
         return entries;
+    }
+
+    /** A net amount may only lack the tax. Running balances show that from the second such row of a currency on. */
+    private boolean balancesJudgeNet(BankOptions.Minus minus) throws UnclearFileException {
+        Set<String> currencies = new HashSet<>();
+        for (int i = 0; i < amounts.size(); i++) {
+            Row row = rows.bookings().get(i);
+            BigDecimal amount = signs.value(amounts.get(i), minus, decimal);
+            if (net(row, amount).filter(net -> net.compareTo(amount) != 0).isPresent()
+                    && written(row, Column.BALANCE).isPresent()
+                    && !currencies.add(currency(row, amounts.get(i).amount()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The net amount with the sign of the account's change. If neither has a sign, it has the side of the amount. */

@@ -109,6 +109,14 @@ class BankFormatsTest {
     }
 
     @Test
+    void runningBalancesCanProveThatANetAmountOnlyLacksTheTax() throws IOException {
+        String first = "Date,Amount (EUR),VAT,Net,Balance\n2026-03-02,-12,2,-10,88\n";
+        assertEquals("12", change(first + "2026-03-14,24,4,20,112"));
+        refused(first + "2026-03-14,24,4,20,108", "does not follow");
+        refused(first + "2026-03-14,24,0,24,112", "net amount -10");
+    }
+
+    @Test
     void aNetAmountWithoutASignHasTheSideOfItsRow() throws IOException {
         assertEquals("1", change("date,amount,dc,fee,net\n2026-01-02,€5,C,1,4\n2026-01-03,€2,D,1,3"));
     }
