@@ -43,6 +43,8 @@ record Delivery(
     /** The results that a message itself can cause, unlike those of a receiver that is broken or away. */
     private static final Set<String> REJECTIONS = Set.of("status 400", "status 409", "status 413", "status 422");
 
+    private static final Set<String> OVERLOADS = Set.of("status 429", "status 502", "status 503", "status 504");
+
     private static final Backoff WHILE_ABSENT = new Backoff(5_000, 600_000);
 
     static final RecordTable<Id, Delivery> ROWS = RecordTable.of("webhook-deliveries", Id.class, Delivery.class);
@@ -134,6 +136,11 @@ record Delivery(
                 result.isEmpty() ? Optional.empty() : Optional.of(result),
                 news.timeNanos(),
                 retry.isOver() ? Optional.empty() : Optional.of(retry.nextNanos()));
+    }
+
+    /** Whether its last attempt got no answer, or one that asks for less load. */
+    boolean hasMetOverload() {
+        return !result.startsWith("status ") || OVERLOADS.contains(result);
     }
 
     boolean isPending() {

@@ -5,13 +5,13 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
-import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +47,11 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
             int byTime = Long.compare(nanos, other.nanos);
             return byTime != 0 ? byTime : Long.compare(id, other.id);
         }
+    }
+
+    interface WindowRule {
+        /** The requests in flight for a webhook whose receiver was last overloaded after so many successes. */
+        long width(Webhook.Id webhook, long retried, long overloadedAt);
     }
 
     DeliveryIndex(Records<Delivery.Id, Delivery> rows) {
@@ -87,11 +92,10 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     }
 
     /** Returns the due deliveries within the window of each webhook. */
-    List<Delivery> due(Deadlines deadlines, ToLongBiFunction<Webhook.Id, Long> width) {
+    List<Delivery> due(Deadlines deadlines, WindowRule rule) {
         List<List<Turn>> windows = lines.values().stream()
-                .map(line -> line.waiting.keySet().stream()
-                        .limit(window(line, width))
-                        .toList())
+                .map(line ->
+                        line.waiting.keySet().stream().limit(window(line, rule)).toList())
                 .toList();
         long wide = windows.stream().filter(turns -> turns.size() > AT_ONCE_MIN).count();
         long share = Math.max(AT_ONCE_MIN, AT_ONCE_SHARED / Math.max(1, wide));
@@ -102,15 +106,23 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
                 .toList();
     }
 
-    /** A message that the receiver keeps refusing while it accepts others says nothing about its load. */
-    private long window(Line line, ToLongBiFunction<Webhook.Id, Long> width) {
+    /** A message that the receiver keeps refusing while it accepts others does not count as retried. */
+    private long window(Line line, WindowRule rule) {
         if (line.waiting.size() <= 1) {
             return 1;
         }
-        long retried = line.waiting.values().stream()
-                .filter(one -> one.retry().attempts() > 0 && one.refusals() <= 1)
-                .count();
-        return width.applyAsLong(rows.at(line.waiting.firstKey().row).id().webhook(), retried);
+        var failed = line.waiting.entrySet().stream()
+                .filter(one -> one.getValue().retry().attempts() > 0)
+                .toList();
+        long retried =
+                failed.stream().filter(one -> one.getValue().refusals() <= 1).count();
+        long overloadedAt = failed.stream()
+                .max(Comparator.comparingLong(one -> one.getValue().deliveredBefore()))
+                .map(newest -> rows.at(newest.getKey().row))
+                .filter(Delivery::hasMetOverload)
+                .map(Delivery::deliveredBefore)
+                .orElse(0L);
+        return rule.width(rows.at(line.waiting.firstKey().row).id().webhook(), retried, overloadedAt);
     }
 
     /** Returns some deliveries of the webhooks whose numbers pass {@code isRemoved}. */

@@ -190,12 +190,14 @@ public final class Webhooks {
         return byFailures.values().stream().flatMap(List::stream);
     }
 
-    /** Each success widens the window by one, and each of the {@code retried} deliveries narrows it by one. */
-    private long window(Webhook.Id webhook, long retried) {
+    /** Each success widens the window by one, and each of the {@code retried} deliveries lowers its limit by one. */
+    private long window(Webhook.Id webhook, long retried, long overloadedAt) {
         Tally tally = tally(webhook);
         int max = standing(webhook).maxConcurrency().orElse(Webhook.CONCURRENCY_DEFAULT);
         int min = Math.min(max, DeliveryIndex.AT_ONCE_MIN);
-        return tally.failures() > 0 ? min : Math.max(min, Math.min(max, min + tally.delivered()) - retried);
+        return tally.failures() > 0
+                ? min
+                : Math.max(min, Math.min(max - retried, min + tally.delivered() - overloadedAt));
     }
 
     private boolean isPaused(Webhook.Id webhook) {

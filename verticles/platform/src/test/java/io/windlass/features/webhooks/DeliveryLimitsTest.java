@@ -89,6 +89,15 @@ class DeliveryLimitsTest {
     }
 
     @Test
+    void anOverloadedReceiverGetsASlowStartAgain() {
+        put("w");
+        announce(200);
+        assertEquals(
+                List.of(4, 8, 16, 32, 4, 8, 16),
+                Stream.of(200, 200, 200, 429, 200, 200, 200).map(this::answer).toList());
+    }
+
+    @Test
     void manyBusyWebhooksShareTheWideWindows() {
         for (int i = 0; i < 16; i++) {
             put("w" + i);
