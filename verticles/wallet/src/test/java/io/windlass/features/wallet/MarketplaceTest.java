@@ -276,7 +276,7 @@ class MarketplaceTest {
 
         has(split("g", "4.00", leg(FEES, "from_account", SELLER, "percent", "10"), voucher, price), "SUCCEEDED");
         has(split("h", "4.00", price, leg(FEES, "from_account", SELLER, "percent", "101")), "invalid-field legs");
-        has(split("i", "4.00", voucher, leg(FEES, "from_account", SELLER, "rest", true)), "invalid-field legs");
+        has(split("i", "4.00", price, leg(FEES, "from_account", SELLER, "rest", true)), "invalid-field legs");
         posted("7.00", "13.60", "10.40");
     }
 

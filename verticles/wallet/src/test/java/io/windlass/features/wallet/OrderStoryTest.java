@@ -87,6 +87,23 @@ class OrderStoryTest {
         assertEquals(List.of("h HELD 3.00"), holds());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void aGroupLosesNoReferenceOfItsHolds(int partitions) {
+        wallet = new PartitionedWallet(partitions).funded();
+        ended(() -> wallet.hold("old", BUYER, "", "2.00", "reference", "o"));
+        ended(() -> wallet.hold("other", BUYER, SELLER, "1.00", "reference", "p"));
+        ended(() -> wallet.hold("plain", BUYER, SELLER, "1.00"));
+        Map<String, Object> end = Map.of("op", "void", "hold_id", "old", "from_account", BUYER);
+        has(wallet.finish("replace", end, hold("new", BUYER, "3.00")), "SUCCEEDED");
+
+        var order = capture("new", BUYER, "to_account", SELLER);
+        has(wallet.finish("both", order, capture("other", BUYER)), "invalid-field reference");
+        has(wallet.finish("g", order, capture("plain", BUYER)), "SUCCEEDED");
+        assertEquals(List.of("new CAPTURED 0.00", "old VOIDED 0.00"), holds());
+        assertEquals(List.of("g 1.00 0.00", "g 3.00 0.00"), payments());
+    }
+
     private String placeInAGroup() {
         List<Object> legs = List.of(transfer(BUYER, FEES, "1.00"), hold("h", SELLER, "3.00"));
         return wallet.call("POST /v1/transfers/group", Map.of("transaction_id", "g", "reference", "o", "legs", legs));

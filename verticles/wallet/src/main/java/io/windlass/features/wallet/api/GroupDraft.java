@@ -28,6 +28,11 @@ import java.util.stream.Stream;
 
 /** Reads the holds that a group captures, divides its amount, and submits it. Used for one request. */
 final class GroupDraft implements Plan<Wallets> {
+    private static final Malformed SEVERAL_ORDERS = new Malformed(
+            FieldType.INVALID_FIELD,
+            "reference",
+            "the holds have different references: capture them apart, or give the group its own");
+
     private final Request request;
     private final List<Wanted> legs;
 
@@ -43,21 +48,29 @@ final class GroupDraft implements Plan<Wallets> {
 
     @Override
     public Step<Wallets, Answer> begin(int partitions) {
-        List<HoldCommand.Target> captured = request.writes(5) ? captured() : List.of();
-        return HoldLookup.read(Catalog.of(request), captured).then(holds -> {
-            holds.forEach(found ->
-                    receivers.put(found.hold().id(), found.hold().terms().to()));
-            withOp(HoldLeg.Op.HOLD).forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
-            reference = request.find(WalletFields.REFERENCE).or(() -> HoldDocument.sharedReference(holds));
-            return submit(Split.of(request, legs, this::passesOn)).recover(why -> countEveryLeg(why, partitions));
-        });
+        List<HoldCommand.Target> captured = existing(HoldLeg.Op.CAPTURE);
+        List<HoldCommand.Target> read = captured.isEmpty() ? existing(HoldLeg.Op.VOID) : captured;
+        return HoldLookup.read(Catalog.of(request), request.writes(5) ? read : List.of())
+                .then(holds -> {
+                    holds.forEach(found -> receivers.put(
+                            found.hold().id(), found.hold().terms().to()));
+                    withOp(HoldLeg.Op.HOLD)
+                            .forEach(leg -> receivers.put(hold(leg).key(), leg.text(WalletFields.TO)));
+                    reference = request.find(WalletFields.REFERENCE).or(() -> HoldDocument.sharedReference(holds));
+                    if (reference.isEmpty()
+                            && !captured.isEmpty()
+                            && holds.stream().anyMatch(one -> one.reference().isPresent())) {
+                        return Plan.refuse(SEVERAL_ORDERS);
+                    }
+                    return submit(divide()).recover(why -> countEveryLeg(why, partitions));
+                });
     }
 
-    /** The holds that the group captures and does not place itself. */
-    private List<HoldCommand.Target> captured() {
+    /** The holds that the group captures or voids, and does not place itself. */
+    private List<HoldCommand.Target> existing(HoldLeg.Op op) {
         List<HoldCommand.Target> placed =
                 withOp(HoldLeg.Op.HOLD).map(this::hold).toList();
-        return withOp(HoldLeg.Op.CAPTURE)
+        return withOp(op)
                 .map(this::hold)
                 .distinct()
                 .filter(one -> !placed.contains(one))
@@ -72,11 +85,16 @@ final class GroupDraft implements Plan<Wallets> {
         return leg.hold(request.tenant());
     }
 
-    /** Whether the payer of a leg receives an earlier one, or the rest. */
-    private boolean passesOn(Wanted leg) {
-        return legs.stream()
-                .filter(other -> Split.counts(other.op()) && (other.index() < leg.index() || other.isRest()))
-                .anyMatch(other -> receiver(other).equals(leg.text(WalletFields.FROM)));
+    /** Without a rest all sizes are given, so any payer whose shares add up will do. */
+    private Read<List<Wanted>> divide() {
+        List<String> payees = legs.stream().map(this::receiver).toList();
+        MoneyFlow flow = new MoneyFlow(
+                legs.stream().filter(leg -> Split.counts(leg.op())).toList(), leg -> payees.get(leg.index()));
+        List<String> dividers = request.find(Split.TOTAL).isPresent() ? flow.dividers() : List.of();
+        return dividers.stream()
+                .map(divider -> Split.of(request, legs, flow.noShares(divider)))
+                .reduce((first, next) -> first instanceof Read.Bad<?> && next instanceof Read.Good<?> ? next : first)
+                .orElseGet(() -> Split.of(request, legs, leg -> false));
     }
 
     private String receiver(Wanted leg) {
@@ -93,7 +111,7 @@ final class GroupDraft implements Plan<Wallets> {
                 || (why instanceof Rejected no && no.rejection() == WalletRejection.IDEMPOTENCY_MISMATCH);
         if (!mayDiffer
                 || !(Split.of(request, legs, leg -> false) instanceof Read.Good<List<Wanted>> counted)
-                || counted.equals(Split.of(request, legs, this::passesOn))) {
+                || counted.equals(divide())) {
             return Plan.refuse(why);
         }
         if (legs.stream().noneMatch(Wanted::isRelative)) {

@@ -110,9 +110,16 @@ final class Split {
         }
         for (List<Wanted> ofPayer : passedOn.values()) {
             if (ofPayer.stream().anyMatch(Wanted::isRest) || sum(ofPayer).compareTo(BigDecimal.valueOf(total)) > 0) {
-                return invalid("legs", "a receiver passes on an amount or a percent, at most the amount of the group");
+                return invalid(
+                        "legs", "only one leg takes the rest, and nobody pays more than the amount of the group");
             }
-            round(ofPayer);
+            // A payer's legs are rounded together, so that it pays no odd cent twice.
+            String payer = ofPayer.get(0).text(WalletFields.FROM);
+            List<Wanted> own = paying.stream()
+                    .filter(leg -> leg.text(WalletFields.FROM).equals(payer))
+                    .toList();
+            round(Stream.concat(own.stream(), ofPayer.stream()).toList());
+            own.forEach(leg -> shares[leg.index()] = BigDecimal.valueOf(units[leg.index()]));
         }
         BigDecimal rest = BigDecimal.valueOf(total).subtract(sum(paying));
         List<Wanted> takers = paying.stream().filter(Wanted::isRest).toList();
@@ -131,10 +138,14 @@ final class Split {
         if (leg.isRest()) {
             return Read.good(BigDecimal.ZERO);
         }
-        return leg.isRelative()
-                ? Read.good(new BigDecimal(leg.text(PERCENT)).movePointLeft(2).multiply(BigDecimal.valueOf(total)))
-                : Amounts.positive("legs[" + leg.index() + "].amount", leg.text(WalletFields.AMOUNT), money)
-                        .then(amount -> Read.good(BigDecimal.valueOf(amount)));
+        if (leg.isRelative()) {
+            return Read.good(new BigDecimal(leg.text(PERCENT)).movePointLeft(2).multiply(BigDecimal.valueOf(total)));
+        }
+        String field = "legs[" + leg.index() + "].amount";
+        String amount = leg.text(WalletFields.AMOUNT);
+        return amount.isEmpty()
+                ? Read.bad(Amounts.NOT_POSITIVE, field, "a capture needs amount, percent or rest in such a group")
+                : Amounts.orZero(field, amount, money).then(minor -> Read.good(BigDecimal.valueOf(minor)));
     }
 
     private BigDecimal sum(List<Wanted> some) {

@@ -91,14 +91,16 @@ public record HoldDocument(
         why.ifPresent(one -> out.text("code", one.code()));
     }
 
-    /** The reference that a capture of these holds inherits; empty unless all have the same. */
+    /** The reference that a capture of these holds inherits; empty if they have none, or several. */
     public static Optional<String> sharedReference(List<HoldDocument> holds) {
-        List<Optional<String>> all =
-                holds.stream().map(HoldDocument::reference).distinct().toList();
-        return all.size() == 1 ? all.get(0) : Optional.empty();
+        List<String> all = holds.stream()
+                .flatMap(one -> one.reference().stream())
+                .distinct()
+                .toList();
+        return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
-    private Optional<String> reference() {
+    public Optional<String> reference() {
         return remark.flatMap(Remark::reference);
     }
 
