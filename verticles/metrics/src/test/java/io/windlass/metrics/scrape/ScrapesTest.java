@@ -73,8 +73,9 @@ class ScrapesTest {
 
     @AfterEach
     void stop() throws IOException {
-        vertx.close().await();
+        // As in a node: closing Vert.x interrupts its workers, which closes a file that one of them is writing.
         stores.close();
+        vertx.close().await();
     }
 
     private void serve(HttpServerRequest request) {
