@@ -1,13 +1,11 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.history.ValueDateIndex.Shifts;
-import io.windlass.features.wallet.history.ValueTrail.DayPlace;
+import io.windlass.features.wallet.history.ValueTrail.ShiftedBalance;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
-import io.windlass.features.wallet.standing.AccountProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
@@ -21,7 +19,6 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.time.LocalDate;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,27 +124,26 @@ public record PastTrialBalance(int tenant, PastCut past, Optional<LocalDate> val
                     .flatMap(Optional::stream)
                     .filter(account -> account.profile().tenant() == tenant)
                     .toList();
-            Function<Map<WalletAccount, Shifts>, Finding.Trace<Wallets>> trace =
-                    shifts -> log -> read(log, walk, some, shifts).andThen(next -> Lookup.done(found, next));
-            return valueDate.isEmpty()
-                    ? new Finding.Traced<>(trace.apply(Map.of()))
-                    : state.part(ValueDateIndex.class).readAll(state, now, some, trace);
+            return new Finding.Traced<>(log -> {
+                long sequence = walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
+                Function<Map<WalletAccount, ShiftedBalance>, Finding.Trace<Wallets>> trace = values ->
+                        again -> read(again, walk, sequence, some, values).andThen(next -> Lookup.done(found, next));
+                return valueDate.isEmpty()
+                        ? trace.apply(Map.of()).read(log)
+                        : ValueTrail.balances(log, some, valueDate.get(), sequence, trace);
+            });
         }
 
         private Function<Wallets, Walk> read(
-                LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some, Map<WalletAccount, Shifts> shifts) {
-            long sequence = walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
-            Map<AccountProfile, Long> balances = new LinkedHashMap<>();
+                LoggedEvents<Wallets> log,
+                Walk walk,
+                long sequence,
+                List<WalletAccount> some,
+                Map<WalletAccount, ShiftedBalance> values) {
+            Map<WalletAccount, Long> balances = new LinkedHashMap<>();
             for (WalletAccount account : some) {
-                posted(log, account, sequence).ifPresent(posted -> balances.put(account.profile(), posted));
+                posted(log, account, sequence).ifPresent(posted -> balances.put(account, posted));
             }
-            Map<AccountProfile, BigInteger> values = new HashMap<>();
-            valueDate.map(LocalDate::toEpochDay).ifPresent(day -> {
-                long booked = ValueTrail.bookedBy(log, day);
-                shifts.forEach((account, own) -> values.put(
-                        account.profile(),
-                        new ValueTrail(log, account, own, sequence).balance(DayPlace.endOf(day), booked)));
-            });
             PastTransit transit = new PastTransit(tenant, walk.transit);
             Consumer<Wallets> undo = transit.read(log, sequence);
             long next = walk.nextAccount + ACCOUNTS_MAX;
@@ -155,9 +151,11 @@ public record PastTrialBalance(int tenant, PastCut past, Optional<LocalDate> val
             return state -> {
                 var sums = new TrialBalance.Part(writer, sequence, new TreeMap<>(walk.accounts.lines()));
                 balances.forEach((account, posted) -> {
-                    Currency currency = state.currency(account.currency());
-                    BigInteger counted = values.getOrDefault(account, BigInteger.valueOf(posted));
-                    sums.addAccount(currency, account.kind(), counted);
+                    Currency currency = state.currency(account.profile().currency());
+                    BigInteger counted = valueDate.isEmpty()
+                            ? BigInteger.valueOf(posted)
+                            : values.get(account).posted();
+                    sums.addAccount(currency, account.profile().kind(), counted);
                     sums.addTransit(currency, BigInteger.valueOf(posted).subtract(counted));
                 });
                 undo.accept(state);

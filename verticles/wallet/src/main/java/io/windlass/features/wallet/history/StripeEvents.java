@@ -1,8 +1,9 @@
 package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
-import io.windlass.features.wallet.history.ValueDateIndex.Shifts;
 import io.windlass.features.wallet.history.ValueTrail.DayPlace;
+import io.windlass.features.wallet.history.ValueTrail.NearestShifts;
+import io.windlass.features.wallet.history.ValueTrail.ShiftedBalance;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -18,9 +19,11 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the events of one stripe for a page of a {@link StripedStatement}, up to {@code lastVersion} unless 0. */
 record StripeEvents(
@@ -70,21 +73,13 @@ record StripeEvents(
                                         place.versions().size()))
                 .<Finding<Wallets>>map(stripe -> lastVersion > stripe.standing().version()
                         ? new Finding.Found<>(Statement.AHEAD)
-                        : trace(state, now, stripe, part -> Lookup.done(found, part)))
+                        : trace(stripe, part -> Lookup.done(found, part)))
                 .orElseGet(Lookup::done);
     }
 
-    private Finding<Wallets> trace(
-            Wallets state, Moment now, WalletAccount stripe, Function<Part, Finding<Wallets>> done) {
-        if (place.days().isEmpty()) {
-            return new Finding.Traced<>(log -> read(log, stripe).andThen(done));
-        }
-        return state.part(ValueDateIndex.class)
-                .read(
-                        state,
-                        now,
-                        stripe,
-                        shifts -> log -> readByValueDate(log, stripe, shifts).andThen(done));
+    private Finding<Wallets> trace(WalletAccount stripe, Function<Part, Finding<Wallets>> done) {
+        return new Finding.Traced<>(
+                log -> place.days().isEmpty() ? read(log, stripe).andThen(done) : readByValueDate(log, stripe, done));
     }
 
     private Function<Wallets, Part> read(LoggedEvents<Wallets> log, WalletAccount stripe) {
@@ -130,10 +125,11 @@ record StripeEvents(
         return place.descending() ? sequence - 1 : sequence;
     }
 
-    private Function<Wallets, Part> readByValueDate(LoggedEvents<Wallets> log, WalletAccount stripe, Shifts shifts) {
+    private Function<Wallets, Finding<Wallets>> readByValueDate(
+            LoggedEvents<Wallets> log, WalletAccount stripe, Function<Part, Finding<Wallets>> done) {
         long version = lastVersion > 0 ? lastVersion : stripe.standing().version();
         long end = new AccountTrail(log, stripe).version(version).sequence();
-        ValueTrail trail = new ValueTrail(log, stripe, shifts, end);
+        ValueTrail trail = new ValueTrail(log, stripe, end);
         StatementCursor.ValueDays days = place.days().orElseThrow();
         DayPlace first = DayPlace.endOf(days.first() - 1);
         DayPlace last = DayPlace.endOf(days.last());
@@ -142,25 +138,31 @@ record StripeEvents(
         DayPlace high = place.descending() ? border : last;
         List<StatementRow> events = new ArrayList<>();
         Optional<Moment> givenUp = trail.unshifted(low, high, place.descending(), limit + 1, events);
-        events.addAll(trail.shifted(low, high, place.descending(), limit + 1));
-        BigInteger opening = trail.balance(first);
-        BigInteger closing = trail.balance(last);
-        BigInteger balance = trail.balance(border);
+        NearestShifts nearest = new NearestShifts(low, high, place.descending(), limit + 1);
+        ShiftedBalance opening = trail.balance(first);
+        ShiftedBalance closing = trail.balance(last);
+        ShiftedBalance balance = trail.balance(border);
         Moment now = log.newest();
-        return state -> {
-            Currency currency = state.currency(stripe.profile().currency());
-            List<Row> rows = rows(events, false, currency, state, now);
-            givenUp.ifPresent(moment -> rows.add(new Row(moment, List.of(), true, ValueTrail.bookingDay(moment))));
-            return new Part(
-                    rows,
-                    currency,
-                    opening,
-                    closing,
-                    balance,
-                    stripe.profile().openedAtNanos(),
-                    now.timeNanos(),
-                    version);
+        Finding.Trace<Wallets> page = again -> {
+            List<StatementRow> all =
+                    Stream.concat(events.stream(), nearest.rows(again)).toList();
+            return state -> {
+                Currency currency = state.currency(stripe.profile().currency());
+                List<Row> rows = rows(all, false, currency, state, now);
+                givenUp.ifPresent(moment -> rows.add(new Row(moment, List.of(), true, ValueTrail.bookingDay(moment))));
+                return done.apply(new Part(
+                        rows,
+                        currency,
+                        opening.posted(),
+                        closing.posted(),
+                        balance.posted(),
+                        stripe.profile().openedAtNanos(),
+                        now.timeNanos(),
+                        version));
+            };
         };
+        var readers = Map.of(stripe, nearest.andThen(opening).andThen(closing).andThen(balance));
+        return state -> state.part(ValueDateIndex.class).read(readers, end, page);
     }
 
     private long day(LoggedEvents.Logged<Wallets> logged) {

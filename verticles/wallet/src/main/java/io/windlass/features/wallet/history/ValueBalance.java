@@ -1,6 +1,5 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.history.ValueTrail.DayPlace;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
@@ -14,6 +13,7 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -62,11 +62,15 @@ public record ValueBalance(AccountId account, LocalDate day, Optional<PastMoment
             return new Finding.Found<>(refusal.get());
         }
         StripeSum present = StripeSum.of(stripe.get(), now, state);
-        return state.part(ValueDateIndex.class).read(state, now, stripe.get(), shifts -> log -> {
+        return new Finding.Traced<>(log -> {
             long end = then.map(time -> time.sequence(log)).orElse(now.sequence());
-            BigInteger posted =
-                    new ValueTrail(log, stripe.get(), shifts, end).balance(DayPlace.endOf(day.toEpochDay()));
-            return rows -> Lookup.done(found, new Part(present, posted));
+            return ValueTrail.balances(
+                    log,
+                    List.of(stripe.get()),
+                    day,
+                    end,
+                    values -> again -> rows -> Lookup.done(
+                            found, new Part(present, values.get(stripe.get()).posted())));
         });
     }
 }

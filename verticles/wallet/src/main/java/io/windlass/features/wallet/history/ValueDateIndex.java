@@ -4,171 +4,193 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletEvent;
-import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowNotFetchedException;
+import io.windlass.kernel.table.RowType;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lists the shifts of each account: its events whose value date is not the day of their booking. Readers extend it from
- * the log on demand, so it covers every format, and no transfer pays for it. Used on the partition's loop.
+ * Caches the shifts of accounts: their events whose value date is not the day of their booking. Readers fill it from
+ * the log on demand, so it covers every format, and no transfer pays for it.
+ *
+ * <p>Nothing admits a reader, so the collector may drop any stretch of the cache. A reader holds one at a time, and
+ * reads the log where one is missing. Only the worker that reads the log touches the stretches.
  */
 public final class ValueDateIndex {
-    /** An account with no more events is read whole, so that it depends on no other one. */
+    /** A single account with no more events is read whole, so that it depends on no other one. */
     private static final int QUIET_EVENTS_MAX = 1_000;
 
-    private static final int BYTES_MAX = 32 << 20;
-    private static final int ACCOUNT_BYTES = 120;
+    private static final int STRETCH_BYTES = 4 << 20;
+
+    /** Neighbouring accounts share a page, so that an account with few shifts costs few bytes. */
+    private static final int PAGE_ACCOUNTS = 64;
+
+    private static final int PAGE_BYTES = 120;
     private static final int STEPS_MAX = 500;
     private static final int STEP_EVENTS_MAX = 50_000;
     private static final int STEP_DECODED_MAX = 4_000;
-    private static final Answer FULL = new Malformed(
-            FieldType.INVALID_FIELD,
-            WalletFields.VALUE_DATE.name(),
-            "the value dates of a partition exceed their index: split the partitions, or add up /v1/audit/journal");
 
-    private final int bytesMax;
+    /** The stretches by their first sequence. They may overlap. */
+    final NavigableMap<Long, SoftReference<ShiftStretch>> stretches = new TreeMap<>();
+
+    private final int stretchBytes;
     private final int stepsMax;
-    private final Map<Integer, TenantShifts> tenants = new HashMap<>();
 
-    /** Every event before this one is indexed. */
-    private long next = 1;
+    /** An event that changes the balance of the account with this number on {@code day}, counted from 1970. */
+    record Shift(long account, long day, long sequence, long change) {}
 
-    /** An event that changes a balance on {@code day}, counted from 1970. */
-    record Shift(long day, long sequence, long change) {
-        void write(Sink sink) {
-            sink.zigzag(day).varint(sequence).zigzag(change);
-        }
-    }
-
-    /** Encoded shifts, which never change. Those up to the sequence {@code after} have gone to a sibling's stripe. */
-    record Shifts(ByteBuffer bytes, long after) {
-        Shifts(Sink sink, long after) {
-            this(ByteBuffer.wrap(sink.array(), 0, sink.length()), after);
-        }
-
-        Stream<Shift> until(long last) {
-            return Stream.iterate(new Source(bytes), source -> source.remaining() > 0, source -> source)
-                    .map(source -> new Shift(source.zigzag(), source.varint(), source.zigzag()))
-                    .filter(shift -> shift.sequence > after && shift.sequence <= last);
-        }
-    }
-
-    private static final class TenantShifts {
-        private final Map<Long, Sink> byHandle = new HashMap<>();
+    /** All shifts of a part of the log, which ends before the sequence {@code end}. */
+    static final class ShiftStretch {
+        private final Map<Long, Sink> pages = new HashMap<>();
         private long bytes;
-        private boolean isDropped;
+        private long end;
 
-        void add(long handle, Shift shift) {
-            if (!isDropped) {
-                Sink sink = byHandle.computeIfAbsent(handle, any -> new Sink(0));
-                int before = sink.array().length;
-                shift.write(sink);
-                bytes += sink.array().length - before + (before == 0 ? ACCOUNT_BYTES : 0);
-            }
+        void add(Shift shift) {
+            Sink page = pages.computeIfAbsent(shift.account / PAGE_ACCOUNTS, any -> new Sink(0));
+            int before = page.length();
+            page.varint(shift.account).zigzag(shift.day).varint(shift.sequence).zigzag(shift.change);
+            bytes += page.length() - before + (before == 0 ? PAGE_BYTES : 0);
         }
 
-        void drop() {
-            byHandle.clear();
-            bytes = 0;
-            isDropped = true;
+        /** The shifts of these accounts and of their neighbours. */
+        Stream<Shift> near(Set<Long> accounts) {
+            return accounts.stream()
+                    .map(account -> account / PAGE_ACCOUNTS)
+                    .distinct()
+                    .map(pages::get)
+                    .filter(Objects::nonNull)
+                    .map(page -> new Source(ByteBuffer.wrap(page.array(), 0, page.length())))
+                    .flatMap(page -> Stream.iterate(page, source -> source.remaining() > 0, source -> source))
+                    .map(source -> new Shift(source.varint(), source.zigzag(), source.varint(), source.zigzag()));
         }
     }
 
     public ValueDateIndex() {
-        this(BYTES_MAX, STEPS_MAX);
+        this(STRETCH_BYTES, STEPS_MAX);
     }
 
     /** An index that one question extends by at most {@code stepsMax} steps. */
-    ValueDateIndex(int bytesMax, int stepsMax) {
-        this.bytesMax = bytesMax;
+    ValueDateIndex(int stretchBytes, int stepsMax) {
+        this.stretchBytes = stretchBytes;
         this.stepsMax = stepsMax;
     }
 
-    /** Goes on with the shifts of one account, on the worker. */
+    /** Gives each reader the shifts of its account up to the sequence {@code end}, in any order, and goes on. */
     Finding<Wallets> read(
-            Wallets state, Moment now, WalletAccount account, Function<Shifts, Finding.Trace<Wallets>> then) {
-        return account.standing().version() <= QUIET_EVENTS_MAX
-                ? new Finding.Traced<>(log -> then.apply(walk(log, account)).read(log))
-                : readAll(state, now, List.of(account), all -> then.apply(all.get(account)));
-    }
-
-    private static Shifts walk(LoggedEvents<Wallets> log, WalletAccount account) {
-        Sink sink = new Sink(0);
-        for (StatementRow row :
-                new AccountTrail(log, account).rows(1, account.standing().version())) {
-            ValueTrail.shiftedDay(row.logged())
-                    .filter(day -> row.isShown(account.profile().name()))
-                    .ifPresent(day ->
-                            new Shift(day, row.logged().moment().sequence(), row.after() - row.before()).write(sink));
-        }
-        return new Shifts(sink, 0);
-    }
-
-    /** Goes on with the shifts of several accounts, on the worker. */
-    Finding<Wallets> readAll(
-            Wallets state,
-            Moment now,
-            List<WalletAccount> accounts,
-            Function<Map<WalletAccount, Shifts>, Finding.Trace<Wallets>> then) {
+            Map<WalletAccount, ? extends Consumer<Shift>> readers, long end, Finding.Trace<Wallets> then) {
+        List<WalletAccount> accounts = List.copyOf(readers.keySet());
         long last =
                 accounts.stream().mapToLong(WalletAccount::lastSequence).max().orElse(0);
-        return extend(last, stepsMax, () -> {
-            Map<WalletAccount, Shifts> all = new HashMap<>();
-            for (WalletAccount account : accounts) {
-                TenantShifts own = of(account.profile().tenant());
-                if (own.isDropped) {
-                    return new Finding.Found<>(FULL);
-                }
-                long handle = account.profile().handle();
-                long after = state.heritage().emptiedAfter(handle, now);
-                all.put(account, new Shifts(own.byHandle.getOrDefault(handle, new Sink(0)), after));
+        ShiftPass pass = new ShiftPass(Math.min(end, last), then);
+        readers.forEach(
+                (account, reader) -> pass.readers.put(number(account.profile().handle()), reader));
+        return new Finding.Traced<>(
+                log -> accounts.size() == 1 && accounts.get(0).standing().version() <= QUIET_EVENTS_MAX
+                        ? pass.deliver(walk(log, accounts.get(0)), last + 1)
+                        : pass.read(log));
+    }
+
+    private static long number(long handle) {
+        return handle & ((1L << RowType.NUMBER_BITS) - 1);
+    }
+
+    private static Stream<Shift> walk(LoggedEvents<Wallets> log, WalletAccount account) {
+        long number = number(account.profile().handle());
+        List<StatementRow> rows =
+                new AccountTrail(log, account).rows(1, account.standing().version());
+        return rows.stream()
+                .filter(row -> row.isShown(account.profile().name()))
+                .flatMap(row -> ValueTrail.shiftedDay(row.logged()).stream()
+                        .map(day ->
+                                new Shift(number, day, row.logged().moment().sequence(), row.after() - row.before())));
+    }
+
+    /** The way of one question through the log. */
+    private final class ShiftPass implements Finding.Trace<Wallets> {
+        private final Map<Long, Consumer<Shift>> readers = new HashMap<>();
+        private final long last;
+        private final Finding.Trace<Wallets> then;
+        private long next = 1;
+        private int steps;
+
+        ShiftPass(long last, Finding.Trace<Wallets> then) {
+            this.last = last;
+            this.then = then;
+        }
+
+        @Override
+        public Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log) {
+            if (next > last) {
+                return then.read(log);
             }
-            return new Finding.Traced<>(then.apply(all));
-        });
-    }
-
-    private TenantShifts of(int tenant) {
-        return tenants.computeIfAbsent(tenant, any -> new TenantShifts());
-    }
-
-    private Finding<Wallets> extend(long last, int steps, Supplier<Finding<Wallets>> then) {
-        long first = next;
-        if (first > last) {
-            return then.get();
-        }
-        if (steps == 0) {
-            return new Finding.Found<>(new Unavailable(
-                    Unavailable.Reason.STARTING,
-                    "the index of value dates has reached event " + first + " of " + last + ": ask again to go on"));
-        }
-        return new Finding.Traced<>(log -> {
+            Optional<ShiftStretch> cached = floor(next).filter(stretch -> stretch.end > next);
+            if (cached.isPresent()) {
+                return deliver(cached.get().near(readers.keySet()), cached.get().end);
+            }
+            if (steps == stepsMax) {
+                return state -> new Finding.Found<>(new Unavailable(
+                        Unavailable.Reason.STARTING,
+                        "the index of value dates has reached event " + next + " of " + last
+                                + ": ask again to go on, and enlarge the heap if it keeps falling back"));
+            }
             List<LoggedEvents.Logged<Wallets>> events = new ArrayList<>();
-            long end = scan(log, first, Math.min(last, first + STEP_EVENTS_MAX), events);
+            long end = scan(log, next, Math.min(last, next + STEP_EVENTS_MAX), events);
+            Moment now = log.newest();
+            steps++;
             return state -> {
-                // Another question may have indexed them meanwhile.
-                events.removeIf(logged -> logged.moment().sequence() < next);
-                add(events, state);
-                next = Math.max(next, end);
-                return extend(last, steps - 1, then);
+                List<Shift> shifts =
+                        RowNotFetchedException.readEach(events, logged -> shifts(logged, state, now)).stream()
+                                .flatMap(List::stream)
+                                .toList();
+                return new Finding.Traced<>(again -> {
+                    keep(shifts, next, end);
+                    return deliver(shifts.stream(), end);
+                });
             };
-        });
+        }
+
+        Function<Wallets, Finding<Wallets>> deliver(Stream<Shift> shifts, long end) {
+            shifts.filter(shift -> shift.sequence >= next && shift.sequence <= last)
+                    .forEach(shift ->
+                            readers.getOrDefault(shift.account, other -> {}).accept(shift));
+            next = end;
+            return state -> new Finding.Traced<>(this);
+        }
+    }
+
+    private Optional<ShiftStretch> floor(long sequence) {
+        stretches.values().removeIf(stretch -> stretch.refersTo(null));
+        return Optional.ofNullable(stretches.floorEntry(sequence))
+                .map(entry -> entry.getValue().get());
+    }
+
+    /** Another question may have kept some of the shifts meanwhile. */
+    private void keep(List<Shift> shifts, long first, long end) {
+        ShiftStretch stretch = floor(first)
+                .filter(one -> one.end > first || (one.end == first && one.bytes < stretchBytes))
+                .orElseGet(ShiftStretch::new);
+        if (stretch.end == 0) {
+            stretches.put(first, new SoftReference<>(stretch));
+        }
+        shifts.stream().filter(shift -> shift.sequence >= stretch.end).forEach(stretch::add);
+        stretch.end = Math.max(stretch.end, end);
     }
 
     /** Collects shifted events; returns the next sequence to read. */
@@ -186,33 +208,24 @@ public final class ValueDateIndex {
         return sequence;
     }
 
-    /** A full index drops its largest tenant, so that the others go on. */
-    private void add(List<LoggedEvents.Logged<Wallets>> events, Wallets state) {
-        List<List<Movement>> posted =
-                RowNotFetchedException.readEach(events, logged -> Movement.posted(logged.event(), state));
-        for (int i = 0; i < events.size(); i++) {
-            add(events.get(i), posted.get(i), state);
-        }
-        while (tenants.values().stream().mapToLong(own -> own.bytes).sum() > bytesMax) {
-            Collections.max(tenants.values(), Comparator.comparingLong(own -> own.bytes))
-                    .drop();
-        }
-    }
-
-    private void add(LoggedEvents.Logged<Wallets> logged, List<Movement> posted, Wallets state) {
+    /** Leaves out the accounts and stripes that a split has given to a sibling. */
+    private static List<Shift> shifts(LoggedEvents.Logged<Wallets> logged, Wallets state, Moment now) {
         long day = ValueTrail.shiftedDay(logged).orElseThrow();
+        long sequence = logged.moment().sequence();
+        List<Movement> posted = Movement.posted(logged.event(), state);
+        List<Shift> shifts = new ArrayList<>();
         for (AccountStep step : AccountStep.all(logged.event())) {
-            if (state.view(step.handle(), state.debited())) {
-                String id = state.idOf(step.handle());
+            long handle = step.handle();
+            if (state.view(handle, state.debited())
+                    && sequence > state.heritage().emptiedAfter(handle, now)) {
+                String id = state.idOf(handle);
                 posted.stream()
                         .mapToLong(moved -> moved.change(id))
                         .filter(change -> change != 0)
                         .reduce(Long::sum)
-                        .ifPresent(change -> of(state.tenantOf(step.handle()))
-                                .add(
-                                        step.handle(),
-                                        new Shift(day, logged.moment().sequence(), change)));
+                        .ifPresent(change -> shifts.add(new Shift(number(handle), day, sequence, change)));
             }
         }
+        return shifts;
     }
 }

@@ -2,17 +2,23 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.history.ValueDateIndex.Shift;
-import io.windlass.features.wallet.history.ValueDateIndex.Shifts;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The events of an account or a stripe in the order of their value dates. Most count on the day of their booking, in
@@ -20,7 +26,7 @@ import java.util.TreeSet;
  *
  * @param end the last sequence that counts
  */
-record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, Shifts shifts, long end) {
+record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, long end) {
     private static final long DAY_NANOS = 86_400_000_000_000L;
     private static final int STEP_EVENTS = 250;
     private static final Comparator<DayPlace> ORDER =
@@ -54,7 +60,7 @@ record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, Shifts shift
     }
 
     /** The sequence of the last event that was booked by the end of {@code day}. */
-    static long bookedBy(LoggedEvents<Wallets> log, long day) {
+    private static long bookedBy(LoggedEvents<Wallets> log, long day) {
         if (day >= bookingDay(log.newest())) {
             return log.newest().sequence();
         }
@@ -69,41 +75,87 @@ record ValueTrail(LoggedEvents<Wallets> log, WalletAccount account, Shifts shift
         return new AccountTrail(log, account).until(Math.min(end, sequence));
     }
 
-    /** The posted balance at a place. In this order it may leave 64 bits. */
-    BigInteger balance(DayPlace place) {
+    /** The posted balance at a place, once it has taken all shifts. In this order it may leave 64 bits. */
+    static final class ShiftedBalance implements Consumer<Shift> {
+        private final DayPlace place;
+        private final long booked;
+        private BigInteger posted;
+
+        private ShiftedBalance(DayPlace place, long booked, long posted) {
+            this.place = place;
+            this.booked = booked;
+            this.posted = BigInteger.valueOf(posted);
+        }
+
+        @Override
+        public void accept(Shift shift) {
+            boolean counts = place.includes(shift);
+            if (counts != (shift.sequence() <= booked)) {
+                posted = posted.add(BigInteger.valueOf(counts ? shift.change() : -shift.change()));
+            }
+        }
+
+        BigInteger posted() {
+            return posted;
+        }
+    }
+
+    ShiftedBalance balance(DayPlace place) {
         return balance(place, booked(place));
     }
 
-    /** The same, given the sequence of the last event that was booked before that place. */
-    BigInteger balance(DayPlace place, long booked) {
+    /** Takes the sequence of the last event that was booked before that place. */
+    private ShiftedBalance balance(DayPlace place, long booked) {
         long posted = account.lastSequence() <= Math.min(end, booked)
                 ? account.standing().posted()
                 : stop(booked).map(stop -> stop.step().posted()).orElse(0L);
-        return shifts.until(end)
-                .filter(shift -> place.includes(shift) != (shift.sequence() <= booked))
-                .map(shift -> BigInteger.valueOf(place.includes(shift) ? shift.change() : -shift.change()))
-                .reduce(BigInteger.valueOf(posted), BigInteger::add);
+        return new ShiftedBalance(place, booked, posted);
     }
 
-    /** The first or the last {@code count} shifted events between two places. Their balances begin at 0. */
-    List<StatementRow> shifted(DayPlace low, DayPlace high, boolean descending, int count) {
-        TreeSet<Shift> nearest =
-                new TreeSet<>(Comparator.comparing(DayPlace::of, descending ? ORDER.reversed() : ORDER));
-        shifts.until(end)
-                .filter(shift -> high.includes(shift) && !low.includes(shift))
-                .forEach(shift -> {
-                    nearest.add(shift);
-                    if (nearest.size() > count) {
-                        nearest.pollLast();
-                    }
-                });
-        return nearest.stream()
-                .map(shift -> new StatementRow(0, log.at(shift.sequence()).orElseThrow(), 0, shift.change()))
-                .toList();
+    /** Goes on with the balances at the end of {@code day}, as booked up to the sequence {@code end}. */
+    static Function<Wallets, Finding<Wallets>> balances(
+            LoggedEvents<Wallets> log,
+            List<WalletAccount> accounts,
+            LocalDate day,
+            long end,
+            Function<Map<WalletAccount, ShiftedBalance>, Finding.Trace<Wallets>> then) {
+        DayPlace place = DayPlace.endOf(day.toEpochDay());
+        long booked = bookedBy(log, place.day);
+        Map<WalletAccount, ShiftedBalance> all = new HashMap<>();
+        accounts.forEach(account -> all.put(account, new ValueTrail(log, account, end).balance(place, booked)));
+        return state -> state.part(ValueDateIndex.class)
+                .read(all, end, again -> then.apply(all).read(again));
+    }
+
+    /** Keeps the first or the last {@code count} shifts between two places. */
+    record NearestShifts(DayPlace low, DayPlace high, int count, NavigableSet<Shift> kept) implements Consumer<Shift> {
+        NearestShifts(DayPlace low, DayPlace high, boolean descending, int count) {
+            this(
+                    low,
+                    high,
+                    count,
+                    new TreeSet<>(Comparator.comparing(DayPlace::of, descending ? ORDER.reversed() : ORDER)));
+        }
+
+        @Override
+        public void accept(Shift shift) {
+            if (high.includes(shift) && !low.includes(shift)) {
+                kept.add(shift);
+                if (kept.size() > count) {
+                    kept.pollLast();
+                }
+            }
+        }
+
+        /** The balances of these rows begin at 0. */
+        Stream<StatementRow> rows(LoggedEvents<Wallets> log) {
+            return kept.stream()
+                    .map(shift -> new StatementRow(0, log.at(shift.sequence()).orElseThrow(), 0, shift.change()));
+        }
     }
 
     /**
-     * Does the same for the other events, which it adds to {@code found}.
+     * Adds to {@code found} the first or the last {@code count} events between two places that are no shifts.
      *
      * @return the last event read, if the search has given up there
      */

@@ -13,7 +13,6 @@ import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Seeds;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -303,25 +303,39 @@ class ValueDatesTest {
     }
 
     @Test
-    void aLongLogTakesSeveralQuestionsAndAFullIndexSparesQuietAccounts() {
+    void aLongLogTakesSeveralQuestionsAndSparesQuietAccounts() {
         open(1);
         pay("old", 5_000, Optional.of(LocalDate.parse(OLD)));
         wallet.transfer("t", "bank", in(2), "7", "value_date", OLD);
         ValueDateIndex slow = new ValueDateIndex(1 << 20, 1);
-        ValueDateIndex small = new ValueDateIndex(1_000, 9);
 
+        has(JsonText.of(count(slow, in(2))), "'shifts':1}");
         assertInstanceOf(Unavailable.class, count(slow, "bank"));
         has(JsonText.of(count(slow, "bank")), "'shifts':5001");
-        assertInstanceOf(Malformed.class, count(small, "bank"));
-        has(JsonText.of(count(small, in(2))), "'shifts':1}");
+    }
+
+    @Test
+    void theLogReplacesWhateverTheCollectorTakesFromTheIndex() {
+        open(1);
+        ValueDateIndex index = new ValueDateIndex(1_000, 9);
+        for (int round = 1; round <= 3; round++) {
+            pay(round + "-", 3_000, Optional.of(LocalDate.parse(OLD)));
+            has(JsonText.of(count(index, "bank")), "'shifts':" + round * 3_000 + "}");
+        }
+        assertEquals(3, index.stretches.size());
+        for (var stretch : List.copyOf(index.stretches.values())) {
+            stretch.clear();
+            has(JsonText.of(count(index, "bank")), "'shifts':9000}");
+        }
     }
 
     private Answer count(ValueDateIndex index, String id) {
-        Question<Wallets> question =
-                (state, now) -> index.read(state, now, state.find(0, id).orElseThrow(), shifts -> log -> {
-                    long count = shifts.until(now.sequence()).count();
-                    return rows -> new Finding.Found<>(Answer.done(out -> out.number("shifts", count)));
-                });
+        List<ValueDateIndex.Shift> shifts = new ArrayList<>();
+        Consumer<ValueDateIndex.Shift> reader = shifts::add;
+        Question<Wallets> question = (state, now) -> index.read(
+                Map.of(state.find(0, id).orElseThrow(), reader),
+                now.sequence(),
+                log -> rows -> new Finding.Found<>(Answer.done(out -> out.number("shifts", shifts.size()))));
         return wallet.at(1).ask(question);
     }
 }
