@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,6 +30,11 @@ final class Journal {
     private static final Pattern HEAD = Pattern.compile(
             "([0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})(?:=\\S+)?" + "(?:\\s+[*!]?\\s*(?:\\(([^)]*)\\))?(.*))?");
     private static final Pattern IGNORED = Pattern.compile("[#*%~].*|(account|payee|tag|P)\\s.*");
+
+    /** In a comment, a {@code date:} tag or brackets give a posting its own date, whose year may be missing. */
+    private static final Pattern OWN_DATE =
+            Pattern.compile("(?:[\\s,;]date:\\s*|\\[(?=[-/.=0-9]+]))(?:([0-9]{4})[-/.])?([0-9]{1,2}[-/.][0-9]{1,2})");
+
     private static final String OTHERS = "*";
     private static final Pattern NAME = Pattern.compile("(?i).*[.](journal|ledger|hledger)");
 
@@ -67,6 +73,7 @@ final class Journal {
             long number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 journal.take(++number, content(line));
+                journal.checkDates(number, line);
             }
         }
         ToIntFunction<String> marks = journal.marks();
@@ -150,6 +157,28 @@ final class Journal {
         } else if (!line.isEmpty() && !isInDirective) {
             open.orElseThrow(() -> new UnclearFileException(number, "a posting has no date above it"))
                     .add(number, line.strip());
+        }
+    }
+
+    /** Refuses a posting with another date than its entry, since both sides of a transfer count on one day. */
+    private void checkDates(long number, String line) throws UnclearFileException {
+        int comment = line.indexOf(';');
+        if (comment <= 0
+                || isInComment
+                || isInDirective
+                || open.filter(JournalTransaction::hasPostings).isEmpty()) {
+            return;
+        }
+        LocalDate date = open.orElseThrow().date();
+        Matcher own = OWN_DATE.matcher(line.substring(comment));
+        while (own.find()) {
+            String year = Objects.toString(own.group(1), String.valueOf(date.getYear()));
+            if (!DateOrder.YMD.read(number, year + "-" + own.group(2)).equals(date)) {
+                throw new UnclearFileException(
+                        number,
+                        "a posting has another date than its entry; remove that date,"
+                                + " or write one entry for each date, with a transit account between them");
+            }
         }
     }
 

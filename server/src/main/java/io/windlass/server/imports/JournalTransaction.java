@@ -57,6 +57,10 @@ final class JournalTransaction {
         return date;
     }
 
+    boolean hasPostings() {
+        return !postings.isEmpty() || balancing.isPresent();
+    }
+
     /** All amounts that are written in it. */
     Stream<WrittenAmount> amounts() {
         return postings.stream()

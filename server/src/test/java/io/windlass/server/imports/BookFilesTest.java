@@ -75,6 +75,18 @@ class BookFilesTest {
         assertEquals(read(file + "é"), read(file + "e\u0301"));
     }
 
+    @Test
+    void aPostingWithAnotherDateThanItsEntryIsRefused() throws IOException {
+        String entry = "2025-05-30 cheque ; date:2025-06-01\n  a  $1  ; ";
+        for (String comment : List.of("date:2025-06-01", "cleared, date: 6/1", "[2025/06/01=06/02]")) {
+            refused(entry + comment + "\n  b", "transit account");
+        }
+        assertThrows(UnclearFileException.class, () -> read(entry + "\n  b\n  ; date:2025-06-01"));
+        for (String comment : List.of("date:5/30", "date2:6/1", "update:6/1", "[=2025-06-01]", "[7]")) {
+            assertEquals(List.of("2025-05-30 cheque b a 1 USD"), read(entry + comment + "\n  b\n; date:6/1"));
+        }
+    }
+
     private void refused(String text, String cure) {
         String message =
                 assertThrows(UnclearFileException.class, () -> read(text)).getMessage();
