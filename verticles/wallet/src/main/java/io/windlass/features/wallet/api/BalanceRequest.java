@@ -5,7 +5,6 @@ import io.windlass.features.wallet.history.PastMoment;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.history.StripedBalanceAt;
 import io.windlass.features.wallet.history.ValueBalance;
-import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.Stripes;
@@ -31,11 +30,11 @@ record BalanceRequest(AccountRequest account, PastMoment.Parameters at) {
             if (booked.at.atPosition().isPresent()) {
                 return Read.bad(FieldType.INVALID_FIELD, "at_position", "value_date takes no at_position: use at_time");
             }
-            AccountId id = AccountId.of(request.tenant(), booked.account.accountId());
+            String id = booked.account.accountId();
             return booked.at
                     .read(request.timeNanos())
-                    .then(then ->
-                            WalletFields.withValueDates(request, new ValueBalance(id, valueDate.get(), then).plan()));
+                    .then(then -> WalletFields.withValueDates(
+                            request, ValueBalance.ofOne(request.tenant(), id, valueDate.get(), then)));
         }
     }
 

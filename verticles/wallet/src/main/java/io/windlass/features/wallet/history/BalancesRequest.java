@@ -2,12 +2,16 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletFields;
+import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.NamedType;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,12 +25,18 @@ public record BalancesRequest(
         @Property(max = EventCut.PARTITIONS_MAX, example = "1:4")
         Optional<List<String>> cut,
 
-        @Described.AskedTime Optional<Long> atTimeNanos) {
+        @Described.AskedTime Optional<Long> atTimeNanos,
+        @Described.AskedDay Optional<LocalDate> valueDate) {
 
-    public Read<BalancesQuery> read(Request request) {
+    public Read<Plan<Wallets>> read(Request request) {
         return EventCut.read(PastCut.CUT, cut.orElse(List.of()))
                 .then(named -> PastCut.of(request, named, atTimeNanos))
-                .then(past -> Read.good(new BalancesQuery(tenant, accounts, past)));
+                .then(past -> valueDate.isEmpty()
+                        ? Read.good(new BalancesQuery(tenant, accounts, past))
+                        : WalletFields.withValueDates(
+                                request,
+                                new ValueBalance(tenant, accounts, valueDate.get(), past.orElse(PastCut.NEWEST))
+                                        .plan(Answer::done)));
     }
 
     static final class AccountNames extends NamedType<List<String>> {

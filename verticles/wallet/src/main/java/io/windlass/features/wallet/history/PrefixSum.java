@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
+import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.money.Currency;
 import io.windlass.features.wallet.standing.AccountProfile;
@@ -18,6 +19,7 @@ import io.windlass.kernel.record.Since;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,19 +28,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Adds up the accounts whose ids have a prefix, at one cut. Only those that have changed since need the log. */
-public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implements Lookup<Wallets, PrefixSum.Part> {
+public record PrefixSum(
+        int tenant,
+        String prefix,
+        Optional<PastCut> cut,
+        @Since(5) Optional<LocalDate> valueDate) implements Lookup<Wallets, PrefixSum.Part> {
     /** The accounts that one step adds. */
     private static final int ACCOUNTS_MAX = 500;
 
     /** A request for the sums of the accounts with a prefix. */
     public record SumRequest(
-            @Tenant int tenant, @Described.Prefix Optional<String> prefix, PastCut.CutParameters at) {
+            @Tenant int tenant,
+            @Described.Prefix Optional<String> prefix,
+            PastCut.CutParameters at,
+            @Described.AskedDay Optional<LocalDate> valueDate) {
         public Read<Plan<Wallets>> read(Request request) {
-            return at.read(request)
-                    .then(past -> Read.good(new PrefixSum(tenant, prefix.orElse(""), past).plan(request.writes(5))));
+            return at.read(request).then(past -> {
+                Plan<Wallets> plan = new PrefixSum(tenant, prefix.orElse(""), past, valueDate).plan(request.writes(5));
+                return valueDate.isEmpty() ? Read.good(plan) : WalletFields.withValueDates(request, plan);
+            });
         }
     }
 
@@ -108,12 +120,18 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
             @Property(example = "true", omitted = true) Optional<Boolean> estimated)
             implements RecordDocument {}
 
-    /** With {@code pairsSides}, a movement that one partition has posted counts in the other one too. */
+    /**
+     * With {@code pairsSides}, a movement that one partition has posted counts in the other one too. By value date it
+     * makes the sum an estimate, since its other side may count on another day.
+     */
     Plan<Wallets> plan(boolean pairsSides) {
         return partitions -> Plan.readAll(partitions, this).then(parts -> {
             HalfPosted search = new HalfPosted(this, parts);
             return pairsSides && partitions > 1
-                    ? search.find().map(open -> answer(parts, open, search.isExact()))
+                    ? search.find()
+                            .map(open -> valueDate.isEmpty()
+                                    ? answer(parts, open, search.isExact())
+                                    : answer(parts, Map.of(), search.isExact() && open.isEmpty()))
                     : Plan.done(answer(parts, Map.of(), partitions == 1));
         });
     }
@@ -159,6 +177,10 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
         if (accounts.isEmpty()) {
             return Lookup.done(own, part);
         }
+        String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
+        if (valueDate.isPresent()) {
+            return addByValueDate(part, accounts, rows -> walk(rows, next, part, own));
+        }
         List<WalletAccount> changed = new ArrayList<>();
         for (WalletAccount account : accounts) {
             if (account.lastSequence() > part.moment.sequence()) {
@@ -167,7 +189,6 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
                 add(part, account.profile(), account.standing(), state);
             }
         }
-        String next = state.idOf(accounts.get(accounts.size() - 1).profile()) + Character.MIN_VALUE;
         return new Finding.Traced<>(log -> StandingHistory.read(
                 log,
                 changed,
@@ -176,6 +197,32 @@ public record PrefixSum(int tenant, String prefix, Optional<PastCut> cut) implem
                     found.forEach(past -> add(part, past.account().profile(), past.standing(), rows));
                     return walk(rows, next, part, own);
                 }));
+    }
+
+    private Finding<Wallets> addByValueDate(
+            Part part, List<WalletAccount> accounts, Function<Wallets, Finding<Wallets>> then) {
+        long end = part.moment.sequence();
+        return new Finding.Traced<>(log -> {
+            List<WalletAccount> open = accounts.stream()
+                    .filter(one -> one.lastSequence() <= end
+                            || new AccountTrail(log, one).until(end).isPresent())
+                    .toList();
+            return ValueTrail.balances(
+                    log,
+                    open,
+                    valueDate.orElseThrow(),
+                    end,
+                    values -> again -> state -> {
+                        values.forEach((account, value) -> {
+                            long count =
+                                    state.stripes().isAway(account.profile().name(), part.moment) ? 0 : 1;
+                            Totals one =
+                                    new Totals(count, value.posted(), BigInteger.ZERO, BigInteger.ZERO, value.posted());
+                            part.sums.merge(state.currency(account.profile().currency()), one, Totals::plus);
+                        });
+                        return then.apply(state);
+                    });
+        });
     }
 
     private static void add(Part part, AccountProfile account, Balances standing, Wallets state) {

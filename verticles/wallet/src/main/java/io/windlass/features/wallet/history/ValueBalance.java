@@ -1,6 +1,6 @@
 package io.windlass.features.wallet.history;
 
-import io.windlass.features.wallet.ledger.AccountId;
+import io.windlass.features.wallet.history.BalancesQuery.BalancesAtCut;
 import io.windlass.features.wallet.ledger.Described;
 import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -13,64 +13,96 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Reads the balance of an account at the end of a value date. Holds and limits have no such date, and do not count.
+ * Reads the balances of accounts at the end of a value date. Holds and limits have no such date, and do not count.
  *
- * @param then the time after which no booking counts
+ * @param cut the moment after which no booking counts
  */
-public record ValueBalance(AccountId account, LocalDate day, Optional<PastMoment> then)
+public record ValueBalance(int tenant, List<String> accountIds, LocalDate day, PastCut cut)
         implements Lookup<Wallets, ValueBalance.Part> {
+    record Part(Moment cut, List<ValuedStripe> stripes) {}
+
     /** A stripe with its present version, and its balance by value date. */
-    record Part(StripeSum stripe, BigInteger posted) {
-        Part plus(Part other) {
-            return new Part(stripe.plus(other.stripe), posted.add(other.posted));
+    record ValuedStripe(StripeSum stripe, BigInteger posted) {
+        ValuedStripe plus(ValuedStripe other) {
+            return new ValuedStripe(stripe.plus(other.stripe), posted.add(other.posted));
         }
 
-        Answer answer() {
+        Described.Balance shown() {
             Currency currency = stripe.currency();
             String balance = currency.format(posted);
             String zero = currency.format(0);
-            return Answer.done(new Described.Balance(
+            return new Described.Balance(
                     stripe.accountId(),
                     currency.code(),
                     new Described.Funds(balance, zero, zero, balance, stripe.version()),
-                    new Described.At(stripe.moment())));
+                    new Described.At(stripe.moment()));
         }
     }
 
-    public Plan<Wallets> plan() {
-        return partitions -> Plan.readAll(partitions, this)
-                .map(parts -> parts.stream()
-                        .reduce(Part::plus)
-                        .map(Part::answer)
-                        .orElseGet(() -> Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)));
+    /** Reads one account, as booked up to a time. */
+    public static Plan<Wallets> ofOne(int tenant, String accountId, LocalDate day, Optional<PastMoment> time) {
+        PastCut cut = time.map(then -> new PastCut(Optional.empty(), then.point(), then.askedAtNanos()))
+                .orElse(PastCut.NEWEST);
+        return new ValueBalance(tenant, List.of(accountId), day, cut)
+                .plan(all -> all.balances().isEmpty()
+                        ? Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)
+                        : Answer.done(all.balances().get(0)));
+    }
+
+    Plan<Wallets> plan(Function<BalancesAtCut, Answer> answer) {
+        return partitions -> Plan.readAll(partitions, this).map(parts -> answer.apply(join(parts)));
+    }
+
+    private BalancesAtCut join(List<Part> parts) {
+        EventCut reached = EventCut.BEGINNING;
+        Map<String, ValuedStripe> all = new HashMap<>();
+        for (Part part : parts) {
+            reached = reached.with(part.cut.partition(), part.cut.sequence());
+            part.stripes.forEach(one -> all.merge(one.stripe.accountId(), one, ValuedStripe::plus));
+        }
+        return new BalancesAtCut(
+                reached.positions(),
+                accountIds.stream()
+                        .filter(all::containsKey)
+                        .map(id -> all.get(id).shown())
+                        .toList(),
+                accountIds.stream().filter(id -> !all.containsKey(id)).toList(),
+                List.of());
     }
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
-        Optional<WalletAccount> stripe = state.find(account.name());
-        if (stripe.isEmpty()) {
-            return Lookup.done();
-        }
-        Optional<Answer> refusal = then.flatMap(
-                time -> time.refusal(account.text(), state.heritage().ancestry(now), now));
+        List<WalletAccount> here = accountIds.stream()
+                .distinct()
+                .flatMap(id -> state.find(tenant, id).stream())
+                .toList();
+        Optional<Answer> refusal = cut.refusal(state, now);
         if (refusal.isPresent()) {
-            return new Finding.Found<>(refusal.get());
+            return here.isEmpty() ? Lookup.done() : new Finding.Found<>(refusal.get());
         }
-        StripeSum present = StripeSum.of(stripe.get(), now, state);
         return new Finding.Traced<>(log -> {
-            long end = then.map(time -> time.sequence(log)).orElse(now.sequence());
+            Moment then = log.moment(cut.sequence(log));
             return ValueTrail.balances(
                     log,
-                    List.of(stripe.get()),
+                    here,
                     day,
-                    end,
-                    values -> again -> rows -> Lookup.done(
-                            found, new Part(present, values.get(stripe.get()).posted())));
+                    then.sequence(),
+                    values -> again -> rows -> {
+                        List<ValuedStripe> stripes = here.stream()
+                                .map(one -> new ValuedStripe(
+                                        StripeSum.of(one, now, rows),
+                                        values.get(one).posted()))
+                                .toList();
+                        return Lookup.done(found, new Part(then, stripes));
+                    });
         });
     }
 }

@@ -39,6 +39,8 @@ class ValueDatesTest {
     private static final List<String> ACCOUNTS = List.of("bank", in(1), in(2), in(3), in(4));
     private static final String TRIAL = "GET /v1/audit/trial-balance";
     private static final String REVERSE = "POST /v1/transfers/{transfer_id}/reverse";
+    private static final String QUERY = "POST /v1/balances/query";
+    private static final String SUM = "GET /v1/balances/sum";
     private static final String OLD = "2020-02-29";
 
     private final List<Entry> entries = new ArrayList<>();
@@ -156,10 +158,17 @@ class ValueDatesTest {
             List<LocalDate> days =
                     Stream.of(anyDay(random), anyDay(random)).sorted().toList();
             LocalDate day = days.get(i % 2);
+            assertEquals(
+                    ACCOUNTS.stream().map(id -> balance(id, day) + ".00").toList(),
+                    values("posted", wallet.call(QUERY, Map.of("accounts", ACCOUNTS, "value_date", day.toString()))));
+            has(wallet.call(SUM, Map.of("value_date", day.toString())), "'accounts':5,'posted':'0.00'");
             for (String account : ACCOUNTS) {
                 has(
                         wallet.read(account, "/balance", "value_date", day.toString()),
                         "'posted':'" + balance(account, day) + ".00'");
+                has(
+                        wallet.call(SUM, Map.of("prefix", account, "value_date", day.toString())),
+                        "'accounts':1,'posted':'" + balance(account, day) + ".00'");
                 checkStatement(account, days.get(0), days.get(1), i < 2 ? "asc" : "desc", 1 + random.nextInt(6));
             }
             has(
@@ -243,6 +252,20 @@ class ValueDatesTest {
                         Map.of("value_date", OLD, "cut", values("cut", books).get(0))));
         has(wallet.read(in(4), "/balance", "value_date", OLD, "at_time", time), "'posted':'21.00'");
         has(wallet.read(in(4), "/balance", "value_date", OLD), "'posted':'35.00'");
+        String cut = values("cut", books).get(0);
+        has(wallet.call(SUM, Map.of("prefix", "bank", "value_date", OLD, "cut", cut)), "'posted':'-21.00'");
+        has(
+                wallet.call(
+                        QUERY,
+                        Map.of(
+                                "accounts",
+                                List.of("bank", "nobody", "bank"),
+                                "value_date",
+                                OLD,
+                                "cut",
+                                List.of(cut.split(",")))),
+                "'posted':'-21.00'",
+                "'missing':['nobody']");
         pages.forEach((id, page) -> assertEquals(
                 List.of("a", "b", "c"),
                 values("transaction_id", rows(id, page, 1).toString())));
@@ -258,6 +281,7 @@ class ValueDatesTest {
         wallet.carry(1, 2);
 
         has(wallet.call(TRIAL, Map.of("value_date", OLD)), "'in_transit':'-7.00'");
+        has(wallet.call(SUM, Map.of("value_date", OLD)), "'estimated':true");
         has(wallet.call(TRIAL, Map.of("value_date", "2020-02-28")), "'in_transit':'0.00'");
         has(wallet.read(in(1), "/statement", "last_value_date", OLD), "'rows':[]");
         has(wallet.read("nobody", "/statement", "last_value_date", OLD), "account-not-found");
