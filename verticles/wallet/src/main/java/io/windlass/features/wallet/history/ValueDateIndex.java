@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -155,8 +156,11 @@ public final class ValueDateIndex {
             Moment now = log.newest();
             steps++;
             return state -> {
+                Map<Long, Long> known = new HashMap<>();
+                LongUnaryOperator emptiedAfter = handle ->
+                        known.computeIfAbsent(handle, any -> state.heritage().emptiedAfter(handle, now));
                 List<Shift> shifts =
-                        RowNotFetchedException.readEach(events, logged -> shifts(logged, state, now)).stream()
+                        RowNotFetchedException.readEach(events, logged -> shifts(logged, state, emptiedAfter)).stream()
                                 .flatMap(List::stream)
                                 .toList();
                 return new Finding.Traced<>(again -> {
@@ -209,15 +213,15 @@ public final class ValueDateIndex {
     }
 
     /** Leaves out the accounts and stripes that a split has given to a sibling. */
-    private static List<Shift> shifts(LoggedEvents.Logged<Wallets> logged, Wallets state, Moment now) {
+    private static List<Shift> shifts(
+            LoggedEvents.Logged<Wallets> logged, Wallets state, LongUnaryOperator emptiedAfter) {
         long day = ValueTrail.shiftedDay(logged).orElseThrow();
         long sequence = logged.moment().sequence();
         List<Movement> posted = Movement.posted(logged.event(), state);
         List<Shift> shifts = new ArrayList<>();
         for (AccountStep step : AccountStep.all(logged.event())) {
             long handle = step.handle();
-            if (state.view(handle, state.debited())
-                    && sequence > state.heritage().emptiedAfter(handle, now)) {
+            if (state.view(handle, state.debited()) && sequence > emptiedAfter.applyAsLong(handle)) {
                 String id = state.idOf(handle);
                 posted.stream()
                         .mapToLong(moved -> moved.change(id))
