@@ -73,9 +73,7 @@ public record Replicas(
         if (own.stream().anyMatch(ExportedFeature.class::isInstance)) {
             all.add(ExportFeature.ONLY);
         }
-        if (IdempotencyFeature.ONLY.group().equals(group)) {
-            all.add(IdempotencyFeature.ONLY);
-        }
+        all.add(IdempotencyFeature.of(group));
         return all;
     }
 

@@ -36,7 +36,7 @@ class ReleasedNamesTest {
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
                     Features.all().stream(),
-                    Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY, IdempotencyFeature.ONLY))
+                    Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY, IdempotencyFeature.MONEY))
             .toList();
 
     static IntStream formats() {

@@ -110,6 +110,8 @@ class IdempotencyKeyIT {
                 .filter(route -> !route.method().equals("GET") && route.grant().contains(":"))
                 // These would call the outside with their examples.
                 .map(route -> route.toString().matches("PUT /v1/(webhooks|psp)/.*") ? withoutBody(route) : route)
+                // An alias shares its keys with the route that it stands for.
+                .map(route -> route.target().endsWith("/balance-transfer") ? withOwnId(route) : route)
                 .sorted(Comparator.comparing(
                         route -> List.of("PUT", "POST", "DELETE").indexOf(route.method())))
                 .toList();
@@ -126,15 +128,17 @@ class IdempotencyKeyIT {
                             "message_id",
                             "idempotency_key")
                     .filter(route.members()::has)
-                    .map(id -> route.members().get(id).asText())
+                    .map(id -> route.body().contains("own-id")
+                            ? "own-id"
+                            : route.members().get(id).asText())
                     .findFirst()
-                    .orElse("walk");
-            long before = sequence();
+                    .orElse(route.target().endsWith("/dated-batch") ? "dated" : "walk");
+            long before = notes();
             Got first = send(client, route.method(), route.target(), JSON, route.body(), key);
             boolean isExecuted = first.status() < 300 && !first.body().contains("MALFORMED");
             boolean isFinal = isExecuted || first.body().contains("\"outcome\":\"rejected\"");
-            // The audit trail logs at most one event, and a key that is freed two.
-            if (sequence() - before < (isFinal ? 1 : 2)) {
+            // A key that is freed has two notes.
+            if (notes() - before < (isFinal ? 1 : 2)) {
                 unguarded.add(route.toString());
             } else if (isFinal) {
                 executed++;
@@ -151,10 +155,20 @@ class IdempotencyKeyIT {
         assertTrue(executed > 60, executed + " of " + routes.size());
     }
 
-    /** The end of the log of money, which has the notes of all keys. */
-    private static long sequence() {
-        String position = owner.get("/v1/keys?consistency=strong").expect(200).header("Windlass-Position");
-        return Long.parseLong(position.substring("1:".length()));
+    /** Counts the notes in all logs. */
+    private static long notes() {
+        return owner.get("/metrics")
+                .expect(200)
+                .body()
+                .lines()
+                .filter(line -> line.contains("KeyNoted"))
+                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    private static DescribedRoute withOwnId(DescribedRoute route) {
+        String body = route.body().replace(route.members().get("transaction_id").asText(), "own-id");
+        return new DescribedRoute(route.method(), route.target(), body, route.grant(), 0, route.members());
     }
 
     private static DescribedRoute withoutBody(DescribedRoute route) {
@@ -190,6 +204,7 @@ class IdempotencyKeyIT {
         openAccounts(client);
         pay(client, "a", "job").has("/results/0/status", "SUCCEEDED");
         assertMismatch(pay(client, "b", "job"));
+        assertMismatch(post(client, "/v1/transfers/dated-batch", "{'transfers':[" + transfer("b") + "]}", "job"));
         String lines =
                 IntStream.range(0, 12_000).mapToObj(i -> transfer("t" + i)).collect(Collectors.joining("\n"));
 

@@ -42,7 +42,7 @@ final class CounterService implements Service {
     private long sequence;
 
     CounterService(Feature<?> feature) {
-        tables = new Tables(Stream.concat(feature.tables().stream(), IdempotencyFeature.ONLY.tables().stream())
+        tables = new Tables(Stream.concat(feature.tables().stream(), IdempotencyFeature.MONEY.tables().stream())
                 .toList());
     }
 

@@ -14,31 +14,42 @@ import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.WordRows;
 import java.util.List;
 
-/** Keeps the {@link KeyNote}s of all systems. A row has a note's key, number and sequence, and soon moves to a file. */
+/** Keeps the {@link KeyNote}s of one group. A row has a note's key, number and sequence, and soon moves to a file. */
 public final class IdempotencyFeature implements SplittableFeature<Rows<long[]>> {
-    /** The only instance; the class is stateless. */
-    public static final IdempotencyFeature ONLY = new IdempotencyFeature();
+    public static final IdempotencyFeature MONEY = new IdempotencyFeature("money");
+    public static final IdempotencyFeature LIVE = new IdempotencyFeature("live");
+    public static final IdempotencyFeature QUEUE = new IdempotencyFeature("queue");
+    public static final IdempotencyFeature METRICS = new IdempotencyFeature("metrics");
+    public static final List<IdempotencyFeature> ALL = List.of(MONEY, LIVE, QUEUE, METRICS);
 
     static final int SEQUENCE = 3;
 
     private static final WordRows ROWS = new WordRows("idempotency-notes", SEQUENCE, SEQUENCE + 1, SEQUENCE);
 
-    private IdempotencyFeature() {}
+    private final String group;
+
+    private IdempotencyFeature(String group) {
+        this.group = group;
+    }
+
+    /** A route's notes lie in its own group, so that they share its retention and its room. */
+    public static IdempotencyFeature of(String group) {
+        return ALL.stream().filter(one -> one.group.equals(group)).findFirst().orElseThrow();
+    }
 
     @Override
     public String name() {
-        return "idempotency";
+        return "idempotency-" + group;
     }
 
-    /** Only this group exists in every cluster, and keeps all its events. */
     @Override
     public String group() {
-        return "money";
+        return group;
     }
 
     @Override
     public Priority priority() {
-        return Priority.LEDGER;
+        return equals(MONEY) ? Priority.LEDGER : Priority.NORMAL;
     }
 
     @Override

@@ -15,6 +15,6 @@ class KernelLayoutTest {
     void eventsInLogsAreReadAsTheyWere() throws IOException {
         GoldenEvents.check(FormatFeature.ONLY, GOLDEN.resolve("format/events.txt"));
         GoldenEvents.check(ExportFeature.ONLY, GOLDEN.resolve("export/events.txt"));
-        GoldenEvents.check(IdempotencyFeature.ONLY, GOLDEN.resolve("idempotency/events.txt"));
+        GoldenEvents.check(IdempotencyFeature.MONEY, GOLDEN.resolve("idempotency/events.txt"));
     }
 }

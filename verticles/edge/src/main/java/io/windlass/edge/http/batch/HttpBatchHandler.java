@@ -16,6 +16,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +57,11 @@ public record HttpBatchHandler<S>(
                 new BodyLimit(BatchLimits.DEFAULT.bodyBytesMax(), shared.bodies(feature)),
                 heavy,
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service));
+    }
+
+    @Override
+    public IdempotencyFeature keyNotes() {
+        return IdempotencyFeature.of(batch.feature().group());
     }
 
     @Override

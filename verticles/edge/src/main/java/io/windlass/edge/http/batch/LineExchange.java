@@ -124,8 +124,8 @@ final class LineExchange implements LineSplitter.Receiver {
     private void beginResponse() {
         response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, MediaTypes.LINES);
         response.setWriteQueueMaxSize(WRITE_QUEUE_BYTES).drainHandler(drained -> applyBackPressure());
-        // If the client disconnects, its lines still execute and the results are dropped.
-        response.exceptionHandler(gone -> {});
+        // If the client disconnects, its lines still execute and only a key keeps the results.
+        response.exceptionHandler(gone -> collected.ifPresent(rest -> applyBackPressure()));
     }
 
     @Override
@@ -217,7 +217,7 @@ final class LineExchange implements LineSplitter.Receiver {
         try {
             isCalling = false;
             linesInFlight -= done.count();
-            if (!response.closed()) {
+            if (isHeard()) {
                 response.write(done.lines());
             }
             advance();
@@ -226,8 +226,12 @@ final class LineExchange implements LineSplitter.Receiver {
         }
     }
 
+    private boolean isHeard() {
+        return collected.isPresent() || !response.closed();
+    }
+
     private void end() {
-        if (!response.ended() && !response.closed()) {
+        if (!response.ended() && isHeard()) {
             response.end();
             meter.answered(response.getStatusCode(), startNanos);
         }
@@ -239,7 +243,7 @@ final class LineExchange implements LineSplitter.Receiver {
     /** Applies back-pressure by pausing or resuming the request. */
     private void applyBackPressure() {
         boolean isOver = isDraining || response.ended();
-        boolean isBlocked = !isOver && response.writeQueueFull();
+        boolean isBlocked = !isOver && !response.closed() && response.writeQueueFull();
         int max = batch.reader().limits().linesInFlight();
         if (!isPaused && !isOver && (isBlocked || linesInFlight >= max)) {
             isPaused = true;

@@ -17,6 +17,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Field;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
@@ -57,6 +58,11 @@ public record EndpointHandler<S>(
                 ListedRows.Shape.of(endpoint),
                 Preconditions.isTagged(endpoint, feature.endpoints()),
                 SingleRequests.of(feature, endpoint, service));
+    }
+
+    @Override
+    public IdempotencyFeature keyNotes() {
+        return IdempotencyFeature.of(call.feature().group());
     }
 
     @Override

@@ -42,6 +42,9 @@ final class HeldResponse implements InvocationHandler {
             Buffer last = arguments == null ? Buffer.buffer() : (Buffer) arguments[0];
             return beforeEnd.apply(body).transform(done -> response.end(last));
         }
+        if (method.getName().equals("write") && response.closed()) {
+            return Future.succeededFuture();
+        }
         try {
             Object result = method.invoke(response, arguments);
             return result instanceof HttpServerResponse ? view : result;

@@ -3,6 +3,7 @@ package io.windlass.edge.http.handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.request.KeyUse;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public interface HttpHandler {
     /** Whether the only path parameter takes the rest of the path, with its slashes. */
     default boolean takesRestOfPath() {
         return false;
+    }
+
+    /** The keeper of the route's keys. Only metrics has writing routes outside a feature. */
+    default IdempotencyFeature keyNotes() {
+        return IdempotencyFeature.METRICS;
     }
 
     /** Present if the route writes. It must then pass {@link HttpGate}, and read with a {@link BodyCollector}. */

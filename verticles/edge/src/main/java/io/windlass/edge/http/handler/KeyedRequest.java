@@ -1,10 +1,12 @@
 package io.windlass.edge.http.handler;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.internal.http.HttpServerRequestInternal;
@@ -24,6 +26,7 @@ import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -36,7 +39,9 @@ import io.windlass.kernel.idempotency.KeyNote.KeyState;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.table.Rows;
+import java.net.URLDecoder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -56,6 +61,8 @@ import java.util.stream.Stream;
  */
 public final class KeyedRequest extends HttpServerRequestWrapper {
     private static final CharSequence HEADER = HttpHeaders.createOptimized(KeyUse.HEADER);
+    private static final Map<String, String> ALIASES =
+            Map.of("/v1/wallet/balance-transfer", "/v1/transfers", "/v1/transfers/dated-batch", "/v1/transfers/batch");
     private static final int CHUNKED_BYTES_MAX = 16 << 20;
     private static final int ANNOUNCED_BYTES_MAX = 1 << 29;
     private static final int NOTE_RETRIES = 10;
@@ -67,19 +74,29 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
             1);
     private static final Problem INTERRUPTED = Problem.of(
             ProblemKind.ANSWER_LOST, "the first request was interrupted: check its effect before you use a new key");
+    private static final Problem EXPIRED = Problem.of(
+            ProblemKind.ANSWER_LOST, "retention has deleted the first request with this key: check its effect");
     private static final Problem NOT_KEPT = Problem.of(
-            ProblemKind.ANSWER_LOST, "the request was executed, but its answer was too large or for other credentials");
+            ProblemKind.ANSWER_LOST, "the request was executed, but its answer is not kept for these credentials");
 
     private final KeyUse use;
+    private final IdempotencyFeature notes;
     private final String key;
     private final Service service;
     private final HeavyWork heavy;
     private final HttpServerResponse held;
     private Function<Buffer, Future<?>> beforeEnd = body -> Future.succeededFuture();
 
-    private KeyedRequest(HttpServerRequest request, KeyUse use, String key, Service service, HeavyWork heavy) {
+    private KeyedRequest(
+            HttpServerRequest request,
+            KeyUse use,
+            IdempotencyFeature notes,
+            String key,
+            Service service,
+            HeavyWork heavy) {
         super((HttpServerRequestInternal) request);
         this.use = use;
+        this.notes = notes;
         this.key = key;
         this.service = service;
         this.heavy = heavy;
@@ -94,7 +111,9 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         }
         String key = RequestReader.unquoted(header);
         Optional<KeyUse> use = handler.keyUse(request.method());
-        return key.isEmpty() || use.isEmpty() ? request : new KeyedRequest(request, use.get(), key, service, heavy);
+        return key.isEmpty() || use.isEmpty()
+                ? request
+                : new KeyedRequest(request, use.get(), handler.keyNotes(), key, service, heavy);
     }
 
     @Override
@@ -131,8 +150,25 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                         "&", "", " " + EntityTags.condition(this).orElse("")));
         boolean isLines = MediaTypes.isLines(this);
         then(
-                heavy.run(body.length, () -> new RequestPrint(use, key, head, body, isLines)),
+                heavy.run(body.length, () -> new RequestPrint(use, key, head, body, isLines, isOrder())),
                 print -> new KeyClaim(caller, print, body, receiver).begin());
+    }
+
+    /** Whether the request is a single one in money, whose id compares its values once more. */
+    private boolean isOrder() {
+        return notes.equals(IdempotencyFeature.MONEY) && use.id().isPresent() && !use.isBatch();
+    }
+
+    private List<String> segments() {
+        return Stream.of(ALIASES.getOrDefault(path(), path()).split("/", -1))
+                .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), UTF_8))
+                .toList();
+    }
+
+    private static String text(Stream<Grant> grants) {
+        return grants.map(grant -> grant.system() + ":" + grant.action().word() + ":" + grant.prefix())
+                .sorted()
+                .collect(Collectors.joining("\n"));
     }
 
     private <T> void then(Future<T> step, Consumer<T> next) {
@@ -147,6 +183,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         private final byte[] body;
         private final BodyCollector.Receiver receiver;
         private final String secret;
+        private final RetryChecks checks;
 
         KeyClaim(Caller caller, RequestPrint print, byte[] body, BodyCollector.Receiver receiver) {
             this.caller = caller;
@@ -156,14 +193,17 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
             // An answer opens only with the same rights. An API key, which no node stores, hides it in backups.
             Principal sender = caller.principal();
             String apiKey = sender.kind() == Principal.Kind.KEY ? getHeader(HttpHeaders.AUTHORIZATION) : "";
-            this.secret = sender.grants().stream()
-                    .map(grant -> grant.system() + ":" + grant.action().word() + ":" + grant.prefix())
-                    .sorted()
-                    .collect(Collectors.joining("\n", key + "\n" + apiKey + "\n", ""));
+            this.secret = String.join("\n", key, apiKey, text(sender.grants().stream()));
+            this.checks = new RetryChecks(service, sender, segments());
         }
 
         void begin() {
-            String name = String.join("\n", caller.principal().user().orElse(""), method().name(), path(), key);
+            // A sender with prefixes has keys of its own, so that it cannot probe requests about other names.
+            Principal sender = caller.principal();
+            String prefixes = text(
+                    sender.grants().stream().filter(grant -> !grant.prefix().isEmpty()));
+            String path = String.join("\0", checks.path());
+            String name = String.join("\n", sender.user().orElse(""), prefixes, method().name(), path, key);
             var attempt = new KeyNote.KeyAttempt(
                     ThreadLocalRandom.current().nextLong(), System.currentTimeMillis(), print.hashes());
             claim(new KeyNote(Hashes.ofTenantText(caller.tenant(), name), 0, KeyState.BEGUN, attempt, List.of()), true);
@@ -177,6 +217,8 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                     follow(claim, KeyNote.parse(last), isFirst);
                 } else if (answer.equals(FormatFeature.TOO_NEW)) {
                     receiver.body(body);
+                } else if (answer instanceof Malformed why && why.code().equals(Malformed.POSITION_EXPIRED)) {
+                    passIf(use.id().isPresent(), EXPIRED);
                 } else if (Problem.statusOf(answer) == Unavailable.Reason.STORAGE_FULL.status()
                         && claim.number() != KeyNote.PEEK) {
                     // A full node obeys the keys that it has, and must not refuse the requests that free it.
@@ -205,8 +247,14 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
                     }
                 }
                 case PASS -> receiver.body(body);
-                case REPLAY -> then(heavy.run(last.bytes(), () -> KeptAnswer.decrypt(last, secret)), this::replay);
-                case MISMATCH -> receiver.refused(mismatch(last));
+                case REPLAY ->
+                    then(heavy.run(last.bytes(), () -> KeptAnswer.decrypt(last, secret)), kept -> replay(last, kept));
+                case MISMATCH ->
+                    check(
+                            isOrder() && print.hasHeadOf(last.attempt().request())
+                                    ? checks.isIdUsed(key, body)
+                                    : RetryChecks.NO,
+                            isUsed -> passIf(isUsed, mismatch(last)));
                 case WAIT -> receiver.refused(RUNNING);
                 case LOST -> receiver.refused(INTERRUPTED);
             }
@@ -215,18 +263,40 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
         private Problem mismatch(KeyNote first) {
             return new Problem(
                     ProblemKind.IDEMPOTENCY_MISMATCH,
-                    "another request to this path has this Idempotency-Key: use a new key",
+                    "another request with this Idempotency-Key may have been executed: a retry must equal it",
                     out -> out.texts(
                             "differs", print.differences(first.attempt().request())),
                     0);
         }
 
-        private void replay(Optional<KeptAnswer> kept) {
-            if (caller.isValid()) {
-                kept.ifPresentOrElse(answer -> answer.replay(held), () -> receiver.refused(NOT_KEPT));
+        private void passIf(boolean isLeftToId, Problem otherwise) {
+            if (isLeftToId) {
+                receiver.body(body);
             } else {
-                receiver.refused(Gate.ENDED);
+                receiver.refused(otherwise);
             }
+        }
+
+        private void check(Future<Boolean> question, Consumer<Boolean> next) {
+            question.onSuccess(result -> Responder.attempt(held, () -> next.accept(result)))
+                    .onFailure(why -> receiver.refused(
+                            Problem.of(new Unavailable(Unavailable.Reason.NO_LEADER, why.getMessage()))));
+        }
+
+        private void replay(KeyNote last, Optional<KeptAnswer> kept) {
+            // The answer to a deletion has no data, and must outlast that deletion.
+            Future<Boolean> erased = kept.filter(any -> !method().equals(HttpMethod.DELETE))
+                    .map(answer -> checks.isErased(notes, last.attempt().timeMillis(), answer.body()))
+                    .orElse(RetryChecks.NO);
+            check(erased, isErased -> {
+                if (!caller.isValid()) {
+                    receiver.refused(Gate.ENDED);
+                } else if (isErased || kept.isEmpty()) {
+                    receiver.refused(NOT_KEPT);
+                } else {
+                    kept.get().replay(held);
+                }
+            });
         }
 
         private Future<?> end(KeyNote claim, KeptAnswer answer, boolean isFirst) {
@@ -259,8 +329,7 @@ public final class KeyedRequest extends HttpServerRequestWrapper {
             var verb =
                     new Verb.Submit<Rows<long[]>>(Result.of(), any -> Read.good(new Verb.Intent<>(note.route(), note)));
             Request empty = new BatchContext(caller, List.of(), Optional.empty(), Optional.empty()).request(service);
-            return Future.future(
-                    done -> service.call(IdempotencyFeature.ONLY, verb, empty, reply -> done.complete(reply.answer())));
+            return Future.future(done -> service.call(notes, verb, empty, reply -> done.complete(reply.answer())));
         }
     }
 }

@@ -16,6 +16,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.idempotency.IdempotencyFeature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import io.windlass.kernel.protocol.Page;
@@ -49,6 +50,11 @@ public record PageHandler<S>(
                 new HttpGate(shared.callers()),
                 shared.meters().of(page.method() + " " + page.path(), service),
                 page.method().hasBody() ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies(feature)) : BodyLimit.NONE);
+    }
+
+    @Override
+    public IdempotencyFeature keyNotes() {
+        return IdempotencyFeature.of(feature.group());
     }
 
     @Override

@@ -35,7 +35,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
         List<Feature<?>> all = new ArrayList<>(features);
         all.add(FormatFeature.ONLY);
         all.add(ExportFeature.ONLY);
-        all.add(IdempotencyFeature.ONLY);
+        all.addAll(IdempotencyFeature.ALL);
         Codecs codecs = new Codecs(all, List.of(RoutingRejection.values()));
         return new Forwarding(peers, codecs, callers, new ClusterFormat(Formats.FIRST));
     }
