@@ -73,7 +73,7 @@ public record Replicas(
         if (own.stream().anyMatch(ExportedFeature.class::isInstance)) {
             all.add(ExportFeature.ONLY);
         }
-        all.add(IdempotencyFeature.of(group));
+        all.add(new IdempotencyFeature(group));
         return all;
     }
 

@@ -41,13 +41,13 @@ public final class NodeAccess {
                 provider,
                 config.isLegacy());
         var systems = out.features().stream()
-                .filter(one -> one instanceof UserDataFeature
-                        && node.systems().serves(one.access().system()))
+                .filter(one -> node.systems().serves(one.access().system()))
                 .toList();
         out.service()
                 .offer(new NodeUserRoutes(
                         new NodeCalls(systems, out.service()),
                         systems.stream()
+                                .filter(UserDataFeature.class::isInstance)
                                 .flatMap(one -> ((UserDataFeature<?>) one).userRoutes().stream())
                                 .toList()));
         callers.refused().register(registry);

@@ -14,37 +14,20 @@ import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.table.WordRows;
 import java.util.List;
 
-/** Keeps the {@link KeyNote}s of one group. A row has a note's key, number and sequence, and soon moves to a file. */
-public final class IdempotencyFeature implements SplittableFeature<Rows<long[]>> {
+/**
+ * Keeps the {@link KeyNote}s of one group's routes, which so share its retention and its room. A row has a note's key,
+ * number and sequence, and soon moves to a file.
+ */
+public record IdempotencyFeature(String group) implements SplittableFeature<Rows<long[]>> {
     public static final IdempotencyFeature MONEY = new IdempotencyFeature("money");
-    public static final IdempotencyFeature LIVE = new IdempotencyFeature("live");
-    public static final IdempotencyFeature QUEUE = new IdempotencyFeature("queue");
-    public static final IdempotencyFeature METRICS = new IdempotencyFeature("metrics");
-    public static final List<IdempotencyFeature> ALL = List.of(MONEY, LIVE, QUEUE, METRICS);
 
     static final int SEQUENCE = 3;
 
     private static final WordRows ROWS = new WordRows("idempotency-notes", SEQUENCE, SEQUENCE + 1, SEQUENCE);
 
-    private final String group;
-
-    private IdempotencyFeature(String group) {
-        this.group = group;
-    }
-
-    /** A route's notes lie in its own group, so that they share its retention and its room. */
-    public static IdempotencyFeature of(String group) {
-        return ALL.stream().filter(one -> one.group.equals(group)).findFirst().orElseThrow();
-    }
-
     @Override
     public String name() {
         return "idempotency-" + group;
-    }
-
-    @Override
-    public String group() {
-        return group;
     }
 
     @Override

@@ -61,7 +61,7 @@ public record HttpBatchHandler<S>(
 
     @Override
     public IdempotencyFeature keyNotes() {
-        return IdempotencyFeature.of(batch.feature().group());
+        return new IdempotencyFeature(batch.feature().group());
     }
 
     @Override

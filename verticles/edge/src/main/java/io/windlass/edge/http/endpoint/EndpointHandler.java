@@ -62,7 +62,7 @@ public record EndpointHandler<S>(
 
     @Override
     public IdempotencyFeature keyNotes() {
-        return IdempotencyFeature.of(call.feature().group());
+        return new IdempotencyFeature(call.feature().group());
     }
 
     @Override

@@ -32,7 +32,7 @@ public interface HttpHandler {
 
     /** The keeper of the route's keys. Only metrics has writing routes outside a feature. */
     default IdempotencyFeature keyNotes() {
-        return IdempotencyFeature.METRICS;
+        return new IdempotencyFeature("metrics");
     }
 
     /** Present if the route writes. It must then pass {@link HttpGate}, and read with a {@link BodyCollector}. */

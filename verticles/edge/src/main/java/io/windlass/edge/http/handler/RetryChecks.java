@@ -45,13 +45,13 @@ record RetryChecks(Service service, Principal sender, List<String> path) {
         if (!notes.equals(IdempotencyFeature.MONEY) && System.currentTimeMillis() - sinceMillis > ANSWER_MILLIS) {
             return Future.succeededFuture(true);
         }
-        if (notes.equals(IdempotencyFeature.QUEUE)) {
+        if (notes.group().equals("queue")) {
             return any(
                     POLLED_TOPIC.matcher(answer.toString()).results().map(topic -> topic.group(1)),
                     topic -> find("GET /v1/topics/{}?consistency=strong", topic).map(Optional::isEmpty));
         }
         // Each erasure signs its user out.
-        return Future.succeededFuture(notes.equals(IdempotencyFeature.LIVE)
+        return Future.succeededFuture(notes.group().equals("live")
                 && Stream.concat(
                                 sender.user().stream(),
                                 path.stream()

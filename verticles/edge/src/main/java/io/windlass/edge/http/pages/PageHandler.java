@@ -54,7 +54,7 @@ public record PageHandler<S>(
 
     @Override
     public IdempotencyFeature keyNotes() {
-        return IdempotencyFeature.of(feature.group());
+        return new IdempotencyFeature(feature.group());
     }
 
     @Override

@@ -35,7 +35,11 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
         List<Feature<?>> all = new ArrayList<>(features);
         all.add(FormatFeature.ONLY);
         all.add(ExportFeature.ONLY);
-        all.addAll(IdempotencyFeature.ALL);
+        features.stream()
+                .map(Feature::group)
+                .distinct()
+                .map(IdempotencyFeature::new)
+                .forEach(all::add);
         Codecs codecs = new Codecs(all, List.of(RoutingRejection.values()));
         return new Forwarding(peers, codecs, callers, new ClusterFormat(Formats.FIRST));
     }

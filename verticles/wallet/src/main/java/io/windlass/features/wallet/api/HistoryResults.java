@@ -72,7 +72,7 @@ final class HistoryResults {
 
     static final Result TRANSFERS = Result.of(
             Member.of("transfers", Shapes.list(WalletResults.MOVEMENT)),
-            Member.of("holds", Shapes.list(WalletResults.HOLD_FOUND))
+            Member.of("holds", Shapes.list(WalletResults.HOLD_OF_ORDER))
                     .described("The holds of the reference, as they are now.")
                     .sometimes(),
             CUT,

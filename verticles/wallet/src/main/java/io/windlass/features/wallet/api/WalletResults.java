@@ -100,6 +100,13 @@ final class WalletResults {
     static final Result HOLD_FOUND =
             extended(HOLD, Member.of("code", Shapes.words(refusals(false))).sometimes());
 
+    /** Differs from {@link #HOLD_FOUND} in a description: equal schemas share a name, and that one's is released. */
+    static final Result HOLD_OF_ORDER = extended(
+            HOLD,
+            Member.of("code", Shapes.words(refusals(false)))
+                    .described("The cause, if the order's hold was refused.")
+                    .sometimes());
+
     static final Result CAPTURE =
             extended(TRANSFER, Member.of(WalletFields.HOLD_ID), amount("amount", "5.00"), amount("remaining", "20.00"));
 
