@@ -28,6 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class AllocationIT {
     private static final int BATCH = 1_000;
+
+    /** They outlast a burst of background work, which a dozen do not. */
+    private static final int BATCHES = 120;
+
     private static final int PIPELINE = 16;
     private final int binaryPort = FreePort.next();
     private final int redisPort = FreePort.next();
@@ -52,19 +56,19 @@ class AllocationIT {
     @Test
     void aTransferInABinaryBatch() throws Throwable {
         try (BinaryBatches batches = new BinaryBatches(binaryPort, "bank", "shop")) {
-            Cost.BINARY_TRANSFER_ALLOCATED.check(threads.allocated(40, () -> batches.send(BATCH)) / BATCH);
+            Cost.BINARY_TRANSFER_ALLOCATED.check(threads.allocated(BATCHES, () -> batches.send(BATCH)) / BATCH);
         }
     }
 
     @Test
     void aTransferInAJsonBatch() throws Throwable {
-        Cost.JSON_TRANSFER_ALLOCATED.check(threads.allocated(20, () -> sendBatch("")) / BATCH);
+        Cost.JSON_TRANSFER_ALLOCATED.check(threads.allocated(BATCHES, () -> sendBatch("")) / BATCH);
     }
 
     @Test
     void aTransferWithADescriptionInAJsonBatch() throws Throwable {
         String description = "\"description\":\"Invoice 1234, thank you\",";
-        Cost.DESCRIBED_TRANSFER_ALLOCATED.check(threads.allocated(12, () -> sendBatch(description)) / BATCH);
+        Cost.DESCRIBED_TRANSFER_ALLOCATED.check(threads.allocated(BATCHES, () -> sendBatch(description)) / BATCH);
     }
 
     @Test
@@ -91,13 +95,13 @@ class AllocationIT {
                 .header("Accept", "text/event-stream")
                 .build();
         try (BinaryBatches batches = new BinaryBatches(binaryPort, "bank", "shop")) {
-            double alone = threads.allocated(12, () -> batches.send(BATCH));
+            double alone = threads.allocated(BATCHES, () -> batches.send(BATCH));
             try (Stream<String> lines = client.http()
                     .send(request, HttpResponse.BodyHandlers.ofLines())
                     .body()) {
                 Iterator<String> events = lines.filter(line -> line.startsWith("data:") && line.contains("shop"))
                         .iterator();
-                double streamed = threads.allocated(12, () -> {
+                double streamed = threads.allocated(BATCHES, () -> {
                     batches.send(BATCH);
                     for (int i = 0; i < BATCH; i++) {
                         events.next();
