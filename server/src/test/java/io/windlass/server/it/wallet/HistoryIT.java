@@ -11,6 +11,7 @@ import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,8 +75,8 @@ class HistoryIT {
         try (RunningServer server = startWithSmallFiles()) {
             Client http = server.client();
             Got found = http.get("/v1/transfers?reference=o-1").expect(200);
-            assertEquals("t-2", found.at("/transfers/0/transaction_id"));
-            assertEquals("t-3", found.at("/transfers/1/transaction_id"));
+            assertEquals(List.of("t-2", "r-2", "t-3", "r-3"), found.json().findValuesAsText("transaction_id"));
+            assertEquals("0.60", found.at("/transfers/0/reversed"));
             assertEquals("o-2", http.get("/v1/transfers?transaction_id=t-5").at("/transfers/0/reference"));
             assertEquals("0.60", http.get("/v1/transfers/t-7?from_account=bank").at("/reversed"));
             refund(http, "t-9", "again").problem(422, "reversal-exceeds-original", "rejected", "new-id");
