@@ -9,6 +9,7 @@ import { metrics } from './systems/metrics.js';
 import { hotels } from './systems/money/hotels.js';
 import { payments } from './systems/money/payments.js';
 import { wallet } from './systems/money/wallet.js';
+import { people } from './systems/people.js';
 import { places } from './systems/places.js';
 import { queue } from './systems/queue.js';
 import { webhooks } from './systems/webhooks.js';
@@ -23,7 +24,7 @@ export const GROUPS = {
 
   Data: [queue, metrics, alerts],
 
-  Operations: [webhooks, keys, cluster],
+  Operations: [people, webhooks, keys, cluster],
 };
 
 export const SECTIONS = Object.values(GROUPS).flat();

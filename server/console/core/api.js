@@ -120,7 +120,11 @@ export async function getToEdit(path) {
 
 /** Saves an answer as a file; a link could not send the key. @param {string} path @param {string} name */
 export async function download(path, name, type = 'text/csv') {
-  const file = await (await exchange('GET', path, undefined, { Accept: type })).blob();
+  save(await (await exchange('GET', path, undefined, { Accept: type })).blob(), name);
+}
+
+/** Hands a file to the browser's downloads. @param {Blob} file @param {string} name */
+export function save(file, name) {
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: name });
   link.click();
   URL.revokeObjectURL(link.href);

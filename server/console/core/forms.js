@@ -208,5 +208,9 @@ export function action(offer) {
     @click=${() => open(offer).catch((error) => toast(messageOf(error), 'bad'))}>${offer.label}</button>`;
 }
 
+/** A success, with the node's warnings. @param {Json} answer @param {string} message @returns {Result} */
+export const warned = (answer, message) => (answer.warnings?.length > 0
+  ? { message: `${message} Warning: ${answer.warnings.join('; ')}`, tone: 'warn' } : { message });
+
 /** The items of a field that lists them. @param {string} text */
 export const words = (text) => text.split(/[\s,]+/).filter(Boolean);

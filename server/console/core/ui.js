@@ -13,6 +13,7 @@ export { html, nothing };
 
 const NONE = '–';
 const TOAST_MILLIS = 6000;
+const READING_MILLIS_PER_CHAR = 100;
 
 /** @type {[Tone, RegExp][]} */
 const TONES = [
@@ -157,7 +158,8 @@ export function toast(text, tone = 'good') {
   place?.replaceChildren(Object.assign(document.createElement('p'),
     { className: `notice ${tone}`, textContent: text }));
   clearTimeout(toastTimer);
-  toastTimer = setTimeout(() => place?.replaceChildren(), TOAST_MILLIS);
+  toastTimer = setTimeout(() => place?.replaceChildren(),
+    Math.max(TOAST_MILLIS, text.length * READING_MILLIS_PER_CHAR));
 }
 
 /** @param {MouseEvent} event */

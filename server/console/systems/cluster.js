@@ -1,15 +1,21 @@
 /** Nodes by partitions, and the load and the budgets of this node. */
-import { get, send } from '../core/api.js';
+import { get, url } from '../core/api.js';
 import { chart } from '../core/chart.js';
-import { action } from '../core/forms.js';
 import { between, ticks } from '../core/live.js';
+import { session } from '../core/session.js';
 import {
-  badge, bytes, card, columns, counted, empty, figures, html, id, notice, number, sectionHeading, table,
+  badge, bytes, card, columns, counted, empty, figures, html, id, link, notice, number, sectionHeading, table,
 } from '../core/ui.js';
+import { operations } from './cluster/operations.js';
 
 /** @typedef {import('../core/api.js').Json} Json */
 
 const LAG_MICROS = 1_000_000;
+
+/** The address below which each kind of holder of memory has its page. @type {Record<string, string>} */
+const HOLDER_PAGES = {
+  leaderboard: 'leaderboards', hotel: 'hotels/hotels', topic: 'queue/topics', 'consumer group': 'queue/groups',
+};
 
 /** What each state of a split means for clients. @type {Record<string, string>} */
 const SPLIT_STATES = {
@@ -21,25 +27,21 @@ const SPLIT_STATES = {
 const splitText = ({ group, count, state, detail }) => `The split of ${group} into ${count} partitions ${
   SPLIT_STATES[state] ?? 'is being prepared'}${detail ? `: ${detail}` : ''}`;
 
-/** @param {Json} state of the cluster */
-function operations(state) {
-  if (state.nodes.length < 2) return [];
-  const grant = 'cluster:operate';
-  return [
-    action({
-      label: 'Hand over', grant, about: 'The node that serves this page gives its leaderships to other nodes.',
-      run: () => send('POST', '/v1/cluster/handover').then(({ partitions }) => {
-        const kept = partitions.filter((/** @type {Json} */ one) => one.role === 'leading').length;
-        return kept > 0 ? { message: `This node still leads ${counted(kept, 'partition')}.`, tone: 'warn' }
-          : { message: 'Other nodes lead all partitions.' };
-      }),
-    }),
-    state.replicas > 0 ? action({
-      label: 'Rebalance', grant, about: 'Moves replicas until every node has equally many. Requests go on meanwhile.',
-      run: () => send('POST', '/v1/cluster/rebalance')
-        .then(({ moves }) => ({ message: `${counted(moves.length, 'move')} began.` })),
-    }) : '',
-  ];
+/**
+ * Whether every Raft group keeps its quorum without a node, by the rule of `windlass cluster can-stop`.
+ * @param {Json} state of the cluster @param {string} stopped
+ */
+function canStop(state, stopped) {
+  const others = state.nodes.filter((/** @type {Json} */ node) => node.up && node.name !== stopped);
+  const obstacleIn = (/** @type {Json} */ { partition, leader, replicas, missing }) => {
+    const name = partition ? `partition ${partition}` : 'the placement';
+    const left = others.filter((/** @type {Json} */ one) => replicas.includes(one.name) && !missing.includes(one.name));
+    if (!leader) return `${name} has no leader`;
+    return 2 * left.length <= replicas.length && `${name} would have ${left.length} of ${replicas.length} replicas`;
+  };
+  const obstacle = state.partitions.length === 0 ? 'the node is starting'
+    : [...state.partitions, state.placement].filter(Boolean).map(obstacleIn).find(Boolean);
+  return obstacle ? html`${badge('no', 'warn')} <span class="quiet">${obstacle}</span>` : badge('yes', 'good');
 }
 
 /** @param {Json} state @param {Json} info of this node */
@@ -71,7 +73,7 @@ async function nodesPage() {
     if (!up) return 'down';
     return count((row) => row.missing.includes(name)) > 0 ? 'sick' : 'up';
   };
-  return html`${sectionHeading(cluster, operations(state))}
+  return html`${sectionHeading(cluster, operations(state, info))}
   ${state.rebalancing ? notice(`A rebalance is running: ${counted(state.moves.length, 'move')} left.`, 'warn') : ''}
   ${state.splits.map((/** @type {Json} */ split) => (
     notice(`${splitText(split)}.`, split.state === 'failed' ? 'bad' : 'warn')))}
@@ -84,7 +86,8 @@ async function nodesPage() {
     { label: 'Zone', cell: (node) => node.zone },
     { label: 'Replicas', number: true, cell: (node) => count((row) => row.replicas.includes(node.name)) },
     { label: 'Leaders', number: true, cell: (node) => count((row) => row.leader === node.name) },
-  ], state.nodes))}
+    { label: 'Can stop', cell: (node) => canStop(state, node.name) },
+  ], state.nodes), link('/docs/upgrading', `Format ${state.format}`))}
   ${card('Partitions', partitions(state, info))}`;
 }
 
@@ -133,6 +136,13 @@ function loadPage() {
     lines('Disk sync, ms', [{ label: 'Mean', points: syncs }]))}`;
 }
 
+/** A holder of memory, as a link to the page that can free it. @param {Json} holder */
+function holderCell({ kind, name, tenant }) {
+  const text = `${kind} ${name || tenant}`;
+  const list = tenant === session.caller?.tenant && name && HOLDER_PAGES[kind];
+  return list ? link(`/console/${list}${url`/${name}`}`, text) : text;
+}
+
 async function budgetsPage() {
   const { memory, disk } = await get('/v1/info');
   return html`${sectionHeading(cluster)}
@@ -140,7 +150,7 @@ async function budgetsPage() {
     'Limit for data': bytes(memory.data_limit_bytes), 'Free disk': bytes(disk.free_bytes),
     'Disk reserve': bytes(disk.reserve_bytes) })}
   ${card('Largest holders of memory', table('Largest holders', [
-    { label: 'Holder', cell: (row) => `${row.kind} ${row.name || row.tenant}` },
+    { label: 'Holder', cell: holderCell },
     { label: 'System', cell: (row) => row.system },
     { label: 'Tenant', cell: (row) => row.tenant },
     { label: 'Memory', number: true, cell: (row) => bytes(row.bytes) },

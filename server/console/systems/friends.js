@@ -8,6 +8,7 @@ import {
   badge, card, columns, counted, empty, facts, heading, html, id, link, nothing, notice, number, sectionHeading, source,
   table, time,
 } from '../core/ui.js';
+import { personButton } from './people.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/map.js').Point} Point */
 
@@ -52,11 +53,7 @@ const changes = (user, profile, at) => [
     label: 'Erase locations', grant: GRANT, style: 'danger', about: `Erases the location history of ${user} for good.`,
     run: () => send('DELETE', `${path(user)}/locations`).then(() => ({ message: 'The locations are erased.' })),
   }),
-  action({
-    label: 'Erase user', grant: GRANT, style: 'danger',
-    about: `Erases the profile, the friendships and all locations of ${user} for good.`,
-    run: () => send('DELETE', path(user)).then(() => ({ message: 'The user is erased.', href: '/console/friends' })),
-  }),
+  personButton(user),
 ];
 
 /** @param {string} user */
@@ -66,8 +63,9 @@ const befriend = (user) => action({
     .map((/** @type {Json} */ one) => one.user_id).filter((/** @type {string} */ other) => other !== user) }],
   async run({ friend_id: friend }) {
     if (await find(pair(user, friend))) throw invalid('friend_id', 'They are friends already, invited or blocked.');
-    await send('PUT', pair(user, friend), {});
-    return { message: 'The friend is added.' };
+    const { state } = await send('PUT', pair(user, friend), {});
+    return state === 'invited' ? { message: 'The friend is invited, and has not accepted yet.', tone: 'warn' }
+      : { message: 'The friend is added.' };
   },
 });
 
@@ -78,16 +76,18 @@ function sharing({ user_id: user, friend_id: friend, precision, expires_at: end 
     label: 'Change', grant: GRANT, style: 'small', about: `What ${friend} sees of ${user}.`,
     fields: [{ name: 'precision', label: 'Precision', options: PRECISIONS, value: precision },
       { name: 'expires_at', label: 'Until', type: 'datetime-local', optional: true, value: local }],
-    // Only changes are sent: an expiry that was never set follows the friend's.
+    // Only changes are sent: the field rounds the expiry to minutes.
     run: (values) => send('POST', `${pair(user, friend)}/share`, {
       ...(values.precision !== precision && { precision: values.precision }),
       ...(values.expires_at !== (end ? new Date(local).toISOString() : undefined)
         && { expires_at: values.expires_at ?? null }),
     }).then(() => ({ message: 'The sharing is changed.' })),
   });
-  const tone = { exact: /** @type {const} */ ('good'), coarse: /** @type {const} */ ('warn') }[String(precision)];
-  return html`<div class="sharing">${badge(precision === 'off' ? 'hidden' : precision, tone ?? '')}
-    ${end && html`<span class="quiet">until ${time(end)}</span>`}${change}</div>`;
+  const seen = precision === 'off' || Date.parse(end) <= Date.now() ? 'hidden' : precision;
+  const tone = { exact: /** @type {const} */ ('good'), coarse: /** @type {const} */ ('warn') }[String(seen)];
+  return html`<div class="sharing">${badge(seen, tone ?? '')}
+    ${end && html`<span class="quiet">${Date.parse(end) <= Date.now() ? 'since' : 'until'} ${time(end)}</span>`}
+    ${change}</div>`;
 }
 
 /** @param {string} user */

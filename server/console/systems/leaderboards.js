@@ -8,6 +8,7 @@ import {
   badge, card, columns, empty, facts, figures, heading, html, id, link, nothing, number, sectionHeading, source, table,
   time,
 } from '../core/ui.js';
+import { personButton } from './people.js';
 
 /** @typedef {import('../core/api.js').Json} Json @typedef {import('../core/forms.js').Field} Field */
 
@@ -110,6 +111,14 @@ async function found(name, user) {
   return near ? table('Found player', ranks(name), near.entries) : empty(`${user} has no score in this season.`);
 }
 
+/** @param {string} name @param {string} season */
+const deleteSeason = (name, season) => action({
+  label: 'Delete season', grant: operate(name), style: 'small danger',
+  about: `Deletes season ${season} of ${name} with its scores, for good.`,
+  run: () => send('DELETE', path(name) + url`/seasons/${season}`)
+    .then(() => ({ message: `Season ${season} is deleted.`, href: address(name) })),
+});
+
 /** @param {string} name @param {Json[]} seasons */
 const seasonsCard = (name, seasons) => card('Seasons', table('Seasons', [
   { label: 'Season', cell: (row) => link(withQuery(address(name), { season: row.ended_at && row.season }),
@@ -145,7 +154,8 @@ async function detail({ name }) {
     boardOf(name), get(`${path(name)}/seasons`, { limit: SEASONS_SHOWN }),
     list({
       title: season ? `Ranks of season ${season}` : 'Live ranks', path: path(name), member: 'entries',
-      parameters: { season }, columns: ranks(name), actions: season && link(address(name), 'Current season'),
+      parameters: { season }, columns: ranks(name),
+      actions: season && [link(address(name), 'Current season'), deleteSeason(name, season)],
       none: empty(season ? 'Nobody has scored in this season.' : 'No scores yet. Report the first one.'),
     }),
     query('player') && found(name, query('player')), may(operate(name)) ? revocations(name) : nothing]);
@@ -192,11 +202,11 @@ async function playerPage({ name, user }) {
     label: 'Remove player', grant: operate(name), style: 'danger',
     about: `Removes the score of ${user} from season ${season}. The players below move up.`,
     run: () => send('DELETE', withQuery(own, { season }))
-      .then(() => ({ message: 'The player is removed.', href: ranksAddress(name) })),
+      .then(() => ({ message: `The player is removed from season ${season}.`, href: ranksAddress(name) })),
   });
   return html`${heading(standing.name || user, {
     parents: [PARENT, { text: name, href: ranksAddress(name) }],
-    actions: [Number(season) === board.season ? report(board, user) : nothing, remove] })}
+    actions: [Number(season) === board.season ? report(board, user) : nothing, remove, personButton(user)] })}
   ${figures({ Rank: number(standing.rank), Score: points(standing), Percentile: number(standing.percentile, 1),
     Season: season })}
   ${columns(html`<div class="stack">${card('Neighbours', table('Neighbours', ranks(name, user), around.entries))}

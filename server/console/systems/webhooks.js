@@ -1,6 +1,6 @@
 /** Webhooks and their deliveries. */
 import { find, get, getToEdit, send, url } from '../core/api.js';
-import { action, invalid, words } from '../core/forms.js';
+import { action, invalid, warned, words } from '../core/forms.js';
 import { begins, hits, list } from '../core/list.js';
 import {
   badge, card, code, duration, empty, facts, heading, html, id, link, number, sectionHeading, source, time,
@@ -24,15 +24,17 @@ export const withProgress = async (webhook) => ({ ...webhook, ...await get(`${pa
 const fields = (webhook) => [
   { name: 'url', label: 'URL', type: 'url', value: webhook?.url },
   { name: 'events', label: 'Events', value: webhook?.events.join(', '), hint: 'Such as payment.*, alert.firing' },
+  { name: 'max_concurrency', label: 'Requests at a time', type: 'number', optional: true,
+    value: webhook?.max_concurrency ?? '', hint: 'Up to 200 by default' },
 ];
 
 const create = () => action({
   label: 'Add webhook', grant: 'webhooks:operate', style: 'primary',
   fields: [{ name: 'webhook_id', label: 'Name' }, ...fields()],
-  async run(values) {
-    if (await find(path(values.webhook_id))) throw invalid('webhook_id', 'A webhook has this name already.');
-    const answer = await send('PUT', path(values.webhook_id), { url: values.url, events: words(values.events) });
-    return { show: secret(answer), href: address(values.webhook_id) };
+  async run({ webhook_id: name, ...values }) {
+    if (await find(path(name))) throw invalid('webhook_id', 'A webhook has this name already.');
+    const answer = await send('PUT', path(name), { ...values, events: words(values.events) });
+    return { ...warned(answer, 'The webhook is added.'), show: secret(answer), href: address(name) };
   },
 });
 
@@ -40,8 +42,12 @@ const create = () => action({
 const changes = (name, webhook, headers) => [
   action({
     label: 'Edit', grant: 'webhooks:operate', fields: fields(webhook), about: 'Saving enables a disabled webhook.',
-    run: (values) => send('PUT', path(name), { url: values.url, events: words(values.events) }, headers)
-      .then(() => ({ message: 'The webhook is saved.' })),
+    async run({ url: target, events, max_concurrency: wanted = null }) {
+      // A cluster in an older format refuses this member, so only a change is sent.
+      const limit = wanted === (webhook.max_concurrency ?? null) ? {} : { max_concurrency: wanted };
+      const answer = await send('PUT', path(name), { url: target, events: words(events), ...limit }, headers);
+      return warned(answer, 'The webhook is saved.');
+    },
   }),
   action({
     label: 'Rotate secret', grant: 'webhooks:operate', about: 'During the overlap, messages have both signatures.',
@@ -70,6 +76,7 @@ async function detail({ name }) {
     parents: [{ text: 'Webhooks', href: '/console/webhooks' }], actions: changes(name, webhook, headers) })}
   ${card('Subscription', facts({
     URL: id(webhook.url), Events: id(webhook.events.join(', ')), Position: id(progress.position),
+    'Requests at a time': webhook.max_concurrency && `up to ${webhook.max_concurrency}`,
     Lag: duration(progress.lag_seconds), Pending: number(progress.pending), Delivered: number(progress.delivered),
     Failed: number(progress.failed), 'Last error': progress.last_error, Warnings: progress.warnings.join(' ') || 'None',
   }))}

@@ -1,6 +1,6 @@
 /** Alerting and recording rules. */
 import { Problem, find, send, url } from '../../core/api.js';
-import { action, filters, invalid } from '../../core/forms.js';
+import { action, filters, invalid, warned } from '../../core/forms.js';
 import { query } from '../../core/router.js';
 import { badge, card, code, empty, facts, heading, html, link, notice, part, time } from '../../core/ui.js';
 import { chips, graph, paged, pairs, passes, queryAddress, rangeChoice } from '../metrics/parts.js';
@@ -37,10 +37,10 @@ export const addRules = () => action({
     { name: 'rules', label: 'Rules', type: 'textarea', value: EXAMPLE, hint: 'A rule file of Prometheus' }],
   async run({ name, rules }) {
     if (await find(filePath(name))) throw invalid('name', 'A file has this name already.');
-    await send('PUT', filePath(name), rules, { 'Content-Type': 'application/yaml' }).catch((error) => {
+    const answer = await send('PUT', filePath(name), rules, { 'Content-Type': 'application/yaml' }).catch((error) => {
       throw error instanceof Problem && error.status === 400 ? invalid('rules', error.message) : error;
     });
-    return { message: 'The rules are added.' };
+    return warned(answer, 'The rules are added.');
   },
 });
 

@@ -1,6 +1,6 @@
 /** Scrape jobs and their targets. */
 import { find, get, getToEdit, send, url } from '../../core/api.js';
-import { action, filters, invalid, words } from '../../core/forms.js';
+import { action, filters, invalid, warned, words } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import { query } from '../../core/router.js';
 import { badge, card, code, empty, heading, html, link, notice, number, time } from '../../core/ui.js';
@@ -28,8 +28,8 @@ export const addJob = () => action({
   ],
   async run({ name, ...job }) {
     if (await find(jobPath(name))) throw invalid('name', 'A job has this name already.');
-    await send('PUT', jobPath(name), { ...job, targets: words(job.targets) });
-    return { message: 'The job is added.', href: jobAddress(name) };
+    const answer = await send('PUT', jobPath(name), { ...job, targets: words(job.targets) });
+    return { ...warned(answer, 'The job is added.'), href: jobAddress(name) };
   },
 });
 

@@ -14,6 +14,8 @@ import { holdAction, holdList, transferAction } from './transfers.js';
 /** @typedef {import('../../core/api.js').Json} Json */
 
 const CHARTED = 500;
+const VALUE_DATES = [{ name: 'first_value_date', label: 'First value date', type: 'date' },
+  { name: 'last_value_date', label: 'Last value date', type: 'date' }];
 
 /** A button that saves a whole list as a file. @param {string} path @param {string} name */
 export const exportButton = (path, name) => html`<button type="button" class="small"
@@ -73,15 +75,20 @@ function statement(path, { account_id: name, currency }, until) {
   const transfer = (/** @type {Json} */ { transaction_id, direction, counterparty }) => page.transfer(
     { transaction_id, from_account: direction === 'debit' ? name : counterparty });
   const signed = (/** @type {Json} */ row) => `${row.direction === 'debit' ? '-' : '+'}${money(row.amount)}`;
+  const dates = Object.fromEntries(VALUE_DATES.map((field) => [field.name, query(field.name)]));
+  const isByValueDate = Object.values(dates).some(Boolean);
+  const range = isByValueDate ? dates : { to: until };
   return list({
-    title: 'Statement', path: `${path}/statement`, member: 'rows', parameters: { order: 'desc', to: until },
-    actions: exportButton(withQuery(`${path}/statement`, { to: until }), `${name}.csv`), none: empty('No entries.'),
+    title: isByValueDate ? 'Statement by value date' : 'Statement', path: `${path}/statement`, member: 'rows',
+    parameters: { order: 'desc', ...range }, filters: VALUE_DATES,
+    actions: exportButton(withQuery(`${path}/statement`, range), `${name}.csv`), none: empty('No entries.'),
     columns: [
       { label: 'Entry', cell: (row) => (isZero(row.amount) || !row.transaction_id
         ? spaced(row.type) : link(transfer(row), row.description || row.transaction_id)) },
       { label: 'Amount', number: true, cell: (row) => (isZero(row.amount) ? undefined : signed(row)) },
       { label: 'Balance', number: true, cell: (row) => money(row.balance_after, currency) },
       { label: 'With', cell: (row) => to('account', row.counterparty) },
+      { label: 'Value date', cell: (row) => row.value_date && html`<time>${row.value_date}</time>` },
       { label: 'Time', cell: (row) => time(row.time) },
     ],
   });
@@ -106,9 +113,10 @@ export async function accountPage({ name }) {
   const account = await get(path);
   const { currency } = account;
   const at = new Date(query('at')).toJSON() ?? undefined;
-  const [balance, curve, entries, holds] = await Promise.all([
+  const day = query('last_value_date');
+  const [balance, curve, entries, holds, dated] = await Promise.all([
     at ? find(`${path}/balance`, { at_time: at }) : account, history(path, currency, at), statement(path, account, at),
-    isZero(account.held) || at ? nothing : holdList(name)]);
+    isZero(account.held) || at ? nothing : holdList(name), day && find(`${path}/balance`, { value_date: day })]);
   return html`${heading(html`${name} ${status(account.state)}`, {
     parents: [{ text: 'Wallet', href: '/console/wallet' }],
     actions: account.state === 'CLOSED' ? nothing : changes(path, account) })}
@@ -116,7 +124,8 @@ export async function accountPage({ name }) {
     ${link(page.account(name), 'Show it now')}`)}
   ${balance && figures({ Balance: money(balance.posted, currency), Held: money(balance.held, currency),
     Incoming: money(balance.incoming, currency), Available: money(balance.available, currency) })}
-  ${curve}${holds}${entries}
+  ${curve}${holds}
+  ${dated && notice(`By value date, the balance at the end of ${day} is ${money(dated.posted, currency)}.`)}${entries}
   ${card('Details', facts({
     Kind: account.kind, Currency: id(currency), 'Overdraft limit': unlessZero(account.overdraft_limit, currency),
     Opened: time(account.opened_at), Stripes: account.stripes, ...metadataOf(account.metadata),

@@ -21,6 +21,7 @@ const TONES = {
 /** The address of the page of each kind of object. */
 export const page = {
   account: (/** @type {string} */ name) => url`/console/wallet/accounts/${name}`,
+  person: (/** @type {string} */ name) => url`/console/people/${name}`,
   payment: (/** @type {string} */ name) => url`/console/payments/payments/${name}`,
   seller: (/** @type {string} */ name) => url`/console/payments/sellers/${name}`,
   reconciliation: (/** @type {string} */ name) => url`/console/payments/reconciliations/${name}`,
@@ -67,6 +68,9 @@ export const metadataOf = (metadata = {}) => Object.fromEntries(
 export const amountField = (field) => (
   { name: 'amount', label: 'Amount', codes: /-exceeds-|^refund-too-large|^insufficient-balance/, ...field });
 
+/** @type {Field} */
+export const VALUE_DATE = { name: 'value_date', label: 'Value date', type: 'date', optional: true };
+
 /** The field of a receiving account. @type {Field} */
 export const RECEIVER = { name: 'to_account', label: 'To', codes: /^destination-|^currency-mismatch/ };
 
@@ -87,10 +91,12 @@ export async function currencyField() {
 /**
  * The result of an action that may not have finished.
  * @param {string} word the status in the answer @param {string} noun @param {string} done the message of a success
+ * @param {string} [wanted] the status of a success
  * @returns {import('../../core/forms.js').Result}
  */
-export function outcome(word, noun, done) {
+export function outcome(word, noun, done, wanted = 'SUCCEEDED') {
+  if (word === wanted) return { message: done };
   if (['FAILED', 'REJECTED'].includes(word)) return { message: `The ${noun} has failed.`, tone: 'bad' };
-  return ['SUCCEEDED', 'PAID', 'HELD', 'VOIDED', 'CANCELLED', 'CHANGED'].includes(word)
-    ? { message: done } : { message: `The ${noun} has not finished yet.`, tone: 'warn' };
+  return { tone: 'warn', message: ['PENDING', 'PROCESSING', 'OPEN'].includes(word) ? `The ${noun} has not finished yet.`
+    : `After the ${noun}, the status is ${word.toLowerCase().replace('_', ' ')}.` };
 }

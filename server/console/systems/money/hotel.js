@@ -5,7 +5,7 @@ import { list } from '../../core/list.js';
 import { here, query } from '../../core/router.js';
 import { badge, card, counted, empty, facts, heading, html, id, money, nothing, source, table } from '../../core/ui.js';
 import { STATUS, page, to } from './common.js';
-import { GUEST, STAY, checkIn } from './reservations.js';
+import { GUEST, STAY, STAY_STATUS, checkIn } from './reservations.js';
 
 /**
  * @typedef {import('../../core/api.js').Json} Json
@@ -195,7 +195,8 @@ export async function hotelPage({ name }) {
     { limit: TYPES, cursor: query('room_types_cursor') });
   const cards = await Promise.all([calendar(hotel, types, date), arrivalList(hotel, date), list({
     title: `Reservations for the night of ${date}`, path: `${path(hotel)}/reservations`, member: 'reservations',
-    parameters: { date }, columns: [GUEST, ...STAY], none: empty('Nobody has booked this night.'),
+    parameters: { date }, filters: [STAY_STATUS], columns: [GUEST, ...STAY],
+    none: empty('Nobody has booked this night.'),
   }), list({
     title: 'Room types', path: `${path(hotel)}/room-types`, member: 'room_types', parameters: { limit: TYPES },
     actions: addType(hotel), none: empty('No room types yet.'),

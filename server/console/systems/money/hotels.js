@@ -5,13 +5,13 @@ import { begins, count, hits, list } from '../../core/list.js';
 import { go, query } from '../../core/router.js';
 import { readPrefix } from '../../core/session.js';
 import { card, counted, empty, html, id, link, nothing, sectionHeading, table } from '../../core/ui.js';
-import { currencyField, page, to } from './common.js';
+import { currencyField, page } from './common.js';
 import { hotelFields, hotelPage } from './hotel.js';
-import { GUEST, STAY, reservationPage } from './reservations.js';
+import { GUEST, HOTEL, STAY, STAY_STATUS, reservationPage } from './reservations.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
-const ALL = [GUEST, { label: 'Hotel', cell: (/** @type {Json} */ row) => to('hotel', row.hotel_id) }, ...STAY];
+const ALL = [GUEST, HOTEL, ...STAY];
 
 const create = () => action({
   label: 'Add hotel', grant: 'hotel:operate', style: 'primary',
@@ -48,7 +48,8 @@ async function listing() {
 async function reservationList() {
   const [stuck, all] = await Promise.all([find('/v1/reservations/stuck'), list({
     path: '/v1/reservations', member: 'reservations', columns: ALL,
-    filters: [{ name: 'email', label: 'Guest\'s email' }, { name: 'account_id', label: 'Paid by the account' }],
+    filters: [{ name: 'email', label: 'Guest\'s email' }, { name: 'account_id', label: 'Paid by the account' },
+      STAY_STATUS],
     none: empty('No reservations yet. Choose a hotel to book a room.'),
   })]);
   return html`${sectionHeading(hotels, create())}${stuck?.reservations.length > 0

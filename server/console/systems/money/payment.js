@@ -5,10 +5,12 @@ import {
   badge, card, columns, facts, heading, html, id, link, money, nothing, source, table, time, timeline,
 } from '../../core/ui.js';
 import { amountColumn, amountField, isZero, metadataOf, outcome, page, status, to, unlessZero } from './common.js';
+import { endDebt, hasDebt } from './debts.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
 const HOTEL = 'hotel:';
+const AWAITED = ['UNKNOWN', 'PROCESSING'];
 const path = (/** @type {string} */ name) => url`/v1/payments/${name}`;
 
 /** @type {import('../../core/forms.js').Field} */
@@ -37,8 +39,11 @@ export const disputeBadge = (dispute) => (dispute.status === 'OPEN' ? badge('ope
 export const retry = (name, style) => action({
   label: 'Retry', grant: 'payments:operate', style, fields: [{ name: 'reason', label: 'Reason' }],
   about: 'Asks the provider for the outcome again. The buyer is not charged again.',
-  run: (values) => send('POST', `${path(name)}/retry`, values)
-    .then(() => ({ message: 'The node asks the provider again.' })),
+  async run(values) {
+    const { status: word } = await send('POST', `${path(name)}/retry`, values);
+    return AWAITED.includes(word) ? { message: 'The node asks the provider again.', tone: '' }
+      : outcome(word, 'payment', 'The payment has succeeded.');
+  },
 });
 
 /** @param {Json} order */
@@ -75,9 +80,17 @@ const assign = (payment, order) => action({
 /** @param {Json} order */
 const deliver = (order) => action({
   label: 'Mark delivered', grant: 'payments:write', style: 'small',
-  about: 'The money of the order becomes payable to its seller, less your fee.',
+  about: 'The money of the order becomes payable to its seller, less your fee, after any delay of the schedule.',
   run: () => send('POST', url`/v1/orders/${order.order_id}/delivered`, {})
     .then(() => ({ message: 'The order is delivered.' })),
+});
+
+/** @param {Json} payment @param {Json} order */
+const endDelay = (payment, { order_id, payable_at: at }) => at && action({
+  label: 'End delay', grant: 'payments:operate', style: 'small',
+  about: html`Makes the money of the order payable now, in place of ${time(at)}.`,
+  run: () => send('POST', `${path(payment.payment_id)}/end-delay`, { order_id })
+    .then(() => ({ message: 'The order is no longer delayed.' })),
 });
 
 /** A hotel delivers and refunds by its reservation. @param {Json} payment @param {Json} order */
@@ -92,7 +105,7 @@ function orderActions(payment, order) {
 
 /** @param {Json} payment */
 function changes({ payment_id: name, status: word, provider, checkout_url: checkout }) {
-  if (['UNKNOWN', 'PROCESSING'].includes(word)) return retry(name);
+  if (AWAITED.includes(word)) return retry(name);
   if (word !== 'REQUIRES_ACTION') return nothing;
   return [
     action({
@@ -113,13 +126,17 @@ function changes({ payment_id: name, status: word, provider, checkout_url: check
  */
 async function settlement({ orders }, name) {
   const seller = to('seller', name);
-  const has = (/** @type {string} */ word) => orders.some((/** @type {Json} */ order) => (
-    order.seller_id === name && order.status === word && order.refunded !== order.amount));
+  const own = orders.filter((/** @type {Json} */ order) => order.seller_id === name && order.refunded !== order.amount);
+  const has = (/** @type {string} */ word) => own.some((/** @type {Json} */ order) => (
+    order.status === word && !order.payable_at));
+  const delayed = own.find((/** @type {Json} */ order) => order.payable_at);
   const balance = has('DELIVERED') && await get(url`/v1/sellers/${name}/balance`);
   return [
     balance && { title: 'Delivered', detail: html`The money became payable to ${seller}, less your fee.` },
     balance && { title: 'Payouts', detail: html`Of all orders of ${seller}, ${money(balance.paid_out, balance.currency)}
       is paid out and ${money(balance.payable, balance.currency)} is payable.` },
+    delayed && { title: 'Delayed',
+      detail: html`The money becomes payable to ${seller} at ${time(delayed.payable_at)}.` },
     has('PAID') && { title: 'Waiting for delivery', detail: html`The money can then be paid out to ${seller}.` },
   ].filter(Boolean);
 }
@@ -154,7 +171,8 @@ export async function paymentPage({ name }) {
   const [{ refunds }, { disputes }] = await Promise.all([
     hasRefunds ? get('/v1/refunds', own) : { refunds: [] }, get('/v1/disputes', own)]);
   return html`${heading(html`${money(payment.amount, currency)} ${paymentBadge(payment, refunds)}`, {
-    parents: [{ text: 'Payments', href: '/console/payments' }], about: id(name), actions: changes(payment) })}
+    parents: [{ text: 'Payments', href: '/console/payments' }], about: id(name),
+    actions: [changes(payment), hasDebt(payment) ? endDebt(name) : nothing] })}
   ${columns(card('Timeline', await story(payment, refunds, disputes)), card('Payment', facts({
     Buyer: link(url`/console/payments?buyer=${payment.buyer}`, payment.buyer), Description: payment.description,
     Provider: `${payment.provider}, ${payment.mode} mode`, Refunded: unlessZero(payment.refunded, currency),
@@ -168,7 +186,7 @@ export async function paymentPage({ name }) {
     amountColumn('Amount'), amountColumn('Refunded', 'refunded'),
     { label: 'Status', cell: (row) => (row.status === 'OPEN' ? badge('unpaid') : status(row.status)) },
     { label: 'Seller', cell: (row) => to('seller', row.seller_id) },
-    { label: '', cell: (row) => html`<div class="row">${orderActions(payment, row)}</div>` },
+    { label: '', cell: (row) => html`<div class="row">${endDelay(payment, row)}${orderActions(payment, row)}</div>` },
   ], payment.orders.map((/** @type {Json} */ order) => ({ ...order, currency }))))}
   ${source(path(name), payment)}`;
 }

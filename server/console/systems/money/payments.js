@@ -2,10 +2,13 @@
 import { curl, find, get, send, url } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
 import { begins, count, hits, list } from '../../core/list.js';
+import { here, query } from '../../core/router.js';
 import { card, counted, empty, html, id, money, nothing, sectionHeading, table, time } from '../../core/ui.js';
-import { STATUS, amountColumn, page, statusFilter, to } from './common.js';
+import { STATUS, amountColumn, outcome, page, statusFilter, to } from './common.js';
+import { cancelPayout, endDebt, waive, writeOff } from './debts.js';
 import { TEST_CARD, disputeBadge, paymentBadge, paymentPage, retry } from './payment.js';
 import { entryList, reconciliationList, reconciliationPage, unresolved } from './reconciliations.js';
+import { retryRefund } from './reservations.js';
 import { addSeller, payoutList, sellerList, sellerPage } from './sellers.js';
 
 /**
@@ -76,14 +79,19 @@ const repeat = (path, body) => action({
   about: 'Repeats the request with the same id, so the money moves at most once.',
   async run() {
     const { status } = await send('POST', path, body);
-    return { message: `The request is repeated. Its status is ${status.toLowerCase()}.`, tone: '' };
+    return body.payout_id ? outcome(status, 'payout', 'The seller is paid.', 'PAID')
+      : outcome(status, 'refund', 'The refund has succeeded.');
   },
 });
 
-/** @returns {Promise<Json[]>} */
-async function stuckWork() {
-  const { payments: charges, refunds, payouts, transfers, debts, schedules, sellers, reservations = [] }
-    = await get('/v1/payments/stuck');
+/** A stuck commission has no action: it waits for the hotel's accounts. @param {Json} stay */
+function stayCure(stay) {
+  if (stay.overdue === 'refund') return retryRefund(stay, 'small');
+  return stay.overdue === 'payment' ? waive(stay, 'small') : nothing;
+}
+
+/** @param {Json} stuck a page of the node's list @returns {Json[]} */
+function stuckWork({ payments: charges, refunds, payouts, transfers, debts, schedules, sellers, reservations = [] }) {
   return [
     ...charges.map((/** @type {Json} */ one) => (
       { ...one, kind: 'Payment', of: to('payment', one.payment_id), cure: retry(one.payment_id, 'small') })),
@@ -91,25 +99,35 @@ async function stuckWork() {
       cure: repeat(url`/v1/payments/${one.payment_id}/refunds`,
         { refund_id: one.refund_id, order_id: one.order_id, amount: one.amount }) })),
     ...payouts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Payout', of: to('seller', one.seller_id),
-      cure: repeat('/v1/payouts', { payout_id: one.payout_id, seller_id: one.seller_id, amount: one.amount }) })),
+      cure: [repeat('/v1/payouts', { payout_id: one.payout_id, seller_id: one.seller_id, amount: one.amount }),
+        cancelPayout(one)] })),
     ...transfers.map((/** @type {Json} */ one) => ({ ...one, kind: 'Transfer',
       of: html`${to('account', one.from_account)} to ${to('account', one.to_account)}`,
       last_result: html`The wallet refuses it; next attempt at ${time(one.retry_at)}` })),
-    ...debts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('payment', one.payment_id) })),
+    ...debts.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('payment', one.payment_id),
+      cure: endDebt(one.payment_id, 'small') })),
     ...schedules.map((/** @type {Json} */ one) => ({ ...one, kind: 'Schedule', of: to('seller', one.seller_id) })),
     ...sellers.map((/** @type {Json} */ one) => ({ ...one, kind: 'Debt', of: to('seller', one.seller_id),
-      last_result: 'The seller owes it' })),
+      last_result: 'The seller owes it', cure: writeOff(one, 'small') })),
     ...reservations.map((/** @type {Json} */ one) => ({ ...one, kind: 'Stay', amount: one.balance ?? '0',
-      of: to('reservation', one.reservation_id), last_result: `The ${one.overdue} is overdue` })),
+      of: to('reservation', one.reservation_id), last_result: `The ${one.overdue} is overdue`, cure: stayCure(one) })),
   ];
 }
 
-const stuckList = async () => card('', table('Stuck work', [
+/** @type {Column[]} */
+const STUCK = [
   { label: 'Kind', cell: (row) => row.kind }, { label: 'Of', cell: (row) => row.of }, amountColumn('Amount'),
   { label: 'Due since', cell: (row) => time(row.due_since) },
   { label: 'Last result', cell: (row) => row.cause ? `${row.last_result}: ${row.cause}` : row.last_result },
   { label: '', cell: (row) => html`<div class="row">${row.cure}</div>` },
-], await stuckWork(), empty('Nothing is stuck.')));
+];
+
+async function stuckList() {
+  const stuck = await get('/v1/payments/stuck', { cursor: query('cursor') });
+  const none = empty(stuck.next_cursor || query('cursor') ? 'Nothing on this page.' : 'Nothing is stuck.');
+  return card('', html`${table('Stuck work', STUCK, stuckWork(stuck), none)}${stuck.next_cursor && html`
+    <div class="row end"><a class="button" href=${here({ cursor: stuck.next_cursor })}>Next page</a></div>`}`);
+}
 
 /** @param {(hasSandbox: boolean) => Promise<unknown>} content @returns {import('../../core/router.js').View} */
 const tab = (content) => async () => {
@@ -120,11 +138,12 @@ const tab = (content) => async () => {
 
 async function attention() {
   const [stuck, open, mismatches, entries] = await Promise.all([
-    stuckWork(), get('/v1/disputes', { status: 'OPEN', limit: NAMED }), unresolved(),
+    get('/v1/payments/stuck'), get('/v1/disputes', { status: 'OPEN', limit: NAMED }), unresolved(),
     get('/v1/psp/entries', { status: 'OPEN', limit: 1 })]);
+  const items = stuckWork(stuck).length;
   return [
-    ...stuck.length > 0
-      ? [{ text: `Stuck work: ${counted(stuck.length, 'item')}`, href: '/console/payments/stuck' }] : [],
+    ...items > 0 ? [{ href: '/console/payments/stuck',
+      text: `Stuck work: ${stuck.next_cursor ? 'at least ' : ''}${counted(items, 'item')}` }] : [],
     ...open.disputes.map((/** @type {Json} */ one) => ({ href: page.payment(one.payment_id),
       text: `${money(one.amount, one.currency)} of the payment ${one.payment_id} is disputed` })),
     ...open.next_cursor ? [{ text: 'More disputes are open', href: '/console/payments/disputes?status=OPEN' }] : [],

@@ -5,7 +5,7 @@ import { list } from '../../core/list.js';
 import {
   badge, card, counted, empty, figures, heading, html, id, nothing, number, source, table, time,
 } from '../../core/ui.js';
-import { amountColumn, page, statusFilter, to } from './common.js';
+import { amountColumn, amountField, page, statusFilter, to } from './common.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -61,10 +61,19 @@ const assign = (entry) => action({
     { name: 'reason', label: 'Reason' }],
   run: ({ order, seller, reason }) => send('POST', '/v1/psp/entries/assign', { entry_id: entry.entry_id, reason,
     order_id: order || undefined, seller_id: seller || undefined, accept: !order && !seller })
-    .then(() => ({ message: 'The entry is assigned.' })),
+    .then(() => ({ message: order || seller ? 'The entry is assigned.' : 'The entry is accepted as unallocated.' })),
+});
+
+const openingBalance = () => action({
+  label: 'Set opening balance', grant, style: 'small',
+  about: 'Sets your balance at the provider before the oldest entry. Reconciliation adds the entries to it.',
+  fields: [amountField(), { name: 'currency', label: 'Currency', value: 'USD' }],
+  run: (values) => send('POST', '/v1/psp/opening-balance', values)
+    .then(() => ({ message: 'The opening balance is set.' })),
 });
 
 export const entryList = () => list({
+  title: 'Entries of the provider', actions: openingBalance(),
   path: '/v1/psp/entries', member: 'entries', filters: [statusFilter('OPEN', 'PENDING', 'MATCHED', 'ASSIGNED')],
   none: empty('The node has read no balance transactions of Stripe.'),
   columns: [{ label: 'Entry', cell: (row) => id(row.entry_id) }, amountColumn('Amount'),
@@ -81,7 +90,7 @@ const resolve = (name, mismatch) => action({
   fields: [{ name: 'action', label: 'Resolution', options: [['accept', 'Accept: move no money'],
     ['correct', 'Correct: book the difference']] }, { name: 'reason', label: 'Reason' }],
   run: (values) => send('POST', `${path(name)}/mismatches/${mismatch.mismatch_id}/resolve`, values)
-    .then(() => ({ message: 'The mismatch is resolved.' })),
+    .then(({ resolution }) => ({ message: `The mismatch has the resolution "${resolution}".` })),
 });
 
 /** A reference names a payment, a refund, an account, a payment's dispute or nothing of ours. @param {Json} mismatch */

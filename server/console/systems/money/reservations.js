@@ -1,12 +1,14 @@
 /** Reservations, from the draft to the check-out. */
-import { find, get, send, url } from '../../core/api.js';
+import { bodyOf, exchange, find, get, send, url } from '../../core/api.js';
 import { action } from '../../core/forms.js';
+import { may } from '../../core/session.js';
 import {
   badge, card, columns, counted, facts, heading, html, id, link, money, nothing, notice, source, table, time, timeline,
 } from '../../core/ui.js';
 import {
-  RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, to, unlessZero,
+  RECEIVER, STATUS, accountField, amountColumn, isZero, outcome, page, status, statusFilter, to, unlessZero,
 } from './common.js';
+import { waive } from './debts.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
 
@@ -16,6 +18,12 @@ const moneyBadge = (/** @type {string} */ word) => (word === 'OPEN' ? badge('ref
 
 /** @type {import('../../core/ui.js').Column} */
 export const GUEST = { label: 'Guest', cell: (row) => link(page.reservation(row.reservation_id), row.guest.name) };
+
+/** @type {import('../../core/ui.js').Column} */
+export const HOTEL = { label: 'Hotel', cell: (row) => to('hotel', row.hotel_id) };
+
+export const STAY_STATUS = statusFilter(
+  'DRAFT', 'PENDING', 'PAID', 'CHECKED_IN', 'CHECKED_OUT', 'NO_SHOW', 'CANCELLED', 'EXPIRED');
 
 /** @type {import('../../core/ui.js').Column[]} */
 export const STAY = [
@@ -43,7 +51,7 @@ const payFromWallet = ({ reservation_id, hotel_id: hotel, total, balance = total
   about: `Debits the account with ${money(balance, currency)}.`,
   fields: async () => [await accountField({ name: 'account_id', label: 'Account' })],
   run: async (values) => outcome((await send('POST', '/v1/reservations', { reservation_id, ...values })).status,
-    'payment', 'The reservation is paid.'),
+    'payment', 'The reservation is paid.', 'PAID'),
 });
 
 /** @param {Json} stay */
@@ -53,7 +61,7 @@ const payByCard = ({ reservation_id, hotel_id: hotel, total, balance = total, cu
   async run() {
     const back = location.origin + page.reservation(reservation_id);
     const answer = await send('POST', '/v1/reservations', { reservation_id, return_url: back });
-    if (!answer.checkout_url) return outcome(answer.status, 'payment', 'The reservation is paid.');
+    if (!answer.checkout_url) return outcome(answer.status, 'payment', 'The reservation is paid.', 'PAID');
     location.assign(answer.checkout_url);
     return {};
   },
@@ -75,12 +83,20 @@ function confirmChange(stay, wanted, { total, difference }) {
       const back = isDue && !account_id ? location.origin + page.reservation(stay.reservation_id) : undefined;
       const answer = await send('POST', `${path(stay)}/change`,
         { ...wanted, change_id: key, expected_total: total, account_id, return_url: back });
-      if (!answer.checkout_url) return outcome(answer.status, 'change', 'The reservation is changed.');
+      if (!answer.checkout_url) return outcome(answer.status, 'change', 'The reservation is changed.', 'CHANGED');
       location.assign(answer.checkout_url);
       return {};
     },
   };
 }
+
+/** @type {import('../../core/forms.js').Field[]} */
+const FRONT_DESK = [
+  { name: 'by', label: 'Changed by',
+    options: [['guest', 'the guest'], ['hotel', 'the hotel: no fees or restrictions']] },
+  { name: 'rate', label: 'Own rate of a night', optional: true, hint: 'For a change by the hotel' },
+  { name: 'free_upgrade', label: 'Free upgrade', type: 'checkbox', hint: 'For a change by the hotel' },
+];
 
 /** @param {Json} stay */
 const changeStay = (stay) => action({
@@ -96,10 +112,11 @@ const changeStay = (stay) => action({
         : [{ name: 'check_in', label: 'Check-in', type: 'date', value: stay.check_in }],
       { name: 'check_out', label: 'Check-out', type: 'date', value: stay.check_out },
       { name: 'rooms', label: 'Rooms', type: 'number', value: stay.rooms },
-      { name: 'by', label: 'Cancellation policy', options: [['guest', 'applies'], ['hotel', 'is waived']] }];
+      ...may(`hotel:operate:${stay.hotel_id}`) ? FRONT_DESK : []];
   },
   async run(values) {
-    const wanted = Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== stay[name]));
+    const wanted = Object.fromEntries(
+      Object.entries(values).filter(([name, value]) => value !== stay[name] && value !== false));
     if (Object.keys(wanted).every((name) => name === 'by')) return { message: 'The stay is as it was.', tone: '' };
     return { next: confirmChange(stay, wanted, await send('POST', `${path(stay)}/change/simulate`, wanted)) };
   },
@@ -119,20 +136,32 @@ const cancel = (stay, hasBegun) => action({
     return [{ name: 'by', label: 'Cancelled by', options }, { name: 'reason', label: 'Reason', optional: true }];
   },
   async run(values) {
-    const answer = await send('POST', `${path(stay)}/cancel`, values);
-    const word = answer.refund_status ?? answer.status;
+    const response = await exchange('POST', `${path(stay)}/cancel`, values);
+    const answer = await bodyOf(response);
+    const word = response.status === 202 ? 'PENDING' : answer.refund_status ?? 'SUCCEEDED';
     const refund = isZero(answer.refund) ? '' : ` The refund is ${money(answer.refund, stay.currency)}.`;
     return outcome(word, 'refund of the cancelled reservation', `The reservation is cancelled.${refund}`);
   },
 });
 
-/** @param {Json} stay */
-const retryRefund = (stay) => action({
-  label: 'Retry refund', grant: `hotel:operate:${stay.hotel_id}`, style: 'primary',
+/** @param {Json} stay @param {string} style */
+export const retryRefund = (stay, style) => action({
+  label: 'Retry refund', grant: `hotel:operate:${stay.reservation_id}`, style,
   fields: async () => [await accountField(
     { ...RECEIVER, name: 'account_id', label: 'To another account', optional: true })],
-  run: (values) => send('POST', `${path(stay)}/refund`, values)
-    .then(() => ({ message: 'The refund is sent again.', tone: '' })),
+  async run(values) {
+    const { refund } = await send('POST', `${path(stay)}/refund`, values);
+    return { tone: '', message: isZero(refund) ? 'No refund was waiting.'
+      : 'The refund is tried again. The timeline of the reservation shows the result.' };
+  },
+});
+
+/** @param {Json} stay */
+const eraseGuest = (stay) => action({
+  label: 'Erase guest', grant: `hotel:operate:${stay.hotel_id}`, style: 'small danger',
+  about: 'Erases the name, email address and user from this reservation and its payments, for good.',
+  run: () => send('POST', `${path(stay)}/erase-guest`, {})
+    .then(() => ({ message: 'The guest is erased from this reservation.' })),
 });
 
 /** @param {Json} stay */
@@ -151,7 +180,7 @@ function changes(stay) {
         desk(stay, 'Check out', 'Frees the rooms and refunds nothing.', 'The guest is checked out.', 'primary')];
     case 'NO_SHOW':
     case 'CHECKED_OUT':
-      return [cancel(stay, true), checkIn(stay, '')];
+      return [cancel(stay, true), changeStay(stay), checkIn(stay, '')];
     default:
       return [];
   }
@@ -185,9 +214,9 @@ function story(stay) {
 }
 
 /** A refund at the provider leaves a paid stay a balance that is never collected. @param {Json} stay */
-function debt({ status: word, balance, currency }) {
+function debt({ status: word, balance, currency, overdue }) {
   const isOwed = balance?.startsWith('-');
-  return isZero(balance) || !(isOwed || word === 'PENDING') ? nothing
+  return isZero(balance) || !(isOwed || word === 'PENDING' || overdue === 'payment') ? nothing
     : notice(`The guest ${isOwed ? 'is owed' : 'owes'} ${money(balance.replace('-', ''), currency)}.`, 'warn');
 }
 
@@ -205,8 +234,11 @@ export async function reservationPage({ name }) {
   return html`${heading(html`${guest.name} ${status(stay.status)}`, {
     parents: [{ text: 'Hotels', href: '/console/hotels' },
       { text: 'Reservations', href: '/console/hotels/reservations' }],
-    about: id(name), actions: [changes(stay), isStuck ? retryRefund(stay) : nothing] })}
+    about: id(name), actions: [changes(stay), isStuck ? retryRefund(stay, 'primary') : nothing,
+      stay.overdue === 'payment' ? waive(stay) : nothing] })}
   ${isStuck ? notice('A refund has not reached the guest.', 'bad') : nothing}
+  ${stay.overdue === 'commission' ? notice('The wallet refuses the commission. Check the hotel\'s account.', 'bad')
+    : nothing}
   ${debt(stay)}
   ${change && notice(`A change to ${change.rooms} × ${change.room_type} from ${change.check_in} to ${change.check_out}
     waits for its payment.`, 'warn')}
@@ -214,10 +246,12 @@ export async function reservationPage({ name }) {
     Hotel: hotel ? link(`${page.hotel(stay.hotel_id)}?date=${stay.check_in}`, hotel.name) : id(stay.hotel_id),
     Rooms: `${stay.rooms} × ${stay.room_type}`, 'Check-in': stay.check_in, 'Check-out': stay.check_out,
     Email: guest.email && link(url`/console/hotels/reservations?email=${guest.email}`, guest.email),
+    Person: may('users:read') ? to('person', stay.user ?? guest.email) : stay.user,
+    'Due since': stay.due_since && time(stay.due_since),
     Balance: stay.balance && money(stay.balance, currency), Mode: stay.mode,
     'Cancelled by': stay.cancelled_by, Reason: stay.reason,
     Charge: stay.charge_status && status(stay.charge_status),
-  })), card('Timeline', story(stay)))}
+  }), eraseGuest(stay)), card('Timeline', story(stay)))}
   ${card('Price', table('Price', [{ label: 'Item', cell: (row) => row.name },
     { label: 'Amount', number: true, cell: (row) => money(row.amount, currency) }], lines))}
   ${source(path(stay), stay)}`;

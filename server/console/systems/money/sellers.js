@@ -6,6 +6,7 @@ import {
   badge, card, empty, facts, figures, heading, html, id, money, nothing, source, table, time,
 } from '../../core/ui.js';
 import { STATUS, amountColumn, amountField, currencyField, outcome, page, statusFilter, to } from './common.js';
+import { cancelPayout, writeOff } from './debts.js';
 
 /**
  * @typedef {import('../../core/api.js').Json} Json
@@ -55,6 +56,7 @@ export const payoutList = (seller) => list({
     ...seller ? [] : [{ label: 'Seller', cell: (/** @type {Json} */ row) => to('seller', row.seller_id) }],
     { label: 'Paid by', cell: (row) => (row.manual ? 'you' : row.provider) },
     { label: 'Last result', cell: (row) => row.last_result },
+    { label: '', cell: (row) => html`<div class="row">${row.status === 'PROCESSING' ? cancelPayout(row) : ''}</div>` },
   ],
 });
 
@@ -72,6 +74,7 @@ const changes = (seller, balance, headers) => [
       { currency: seller.currency, fee_percent: null, stripe_account: null, ...values }, headers)
       .then(() => ({ message: 'The seller is saved.' })),
   }),
+  balance.payable.startsWith('-') ? writeOff({ ...balance, amount: balance.payable }) : nothing,
   action({
     label: 'Pay out', grant, style: 'primary',
     about: balance.payable.startsWith('-')
@@ -81,7 +84,7 @@ const changes = (seller, balance, headers) => [
       { name: 'manual', label: 'I have paid the seller myself', type: 'checkbox' }],
     async run(values, key) {
       const payout = await send('POST', '/v1/payouts', { ...values, payout_id: key, seller_id: seller.seller_id });
-      return outcome(payout.status, 'payout', 'The seller is paid.');
+      return outcome(payout.status, 'payout', values.manual ? 'The payout is booked.' : 'The seller is paid.', 'PAID');
     },
   }),
 ];
@@ -105,7 +108,7 @@ export async function sellerPage({ name }) {
   return html`${heading(html`${seller.name} ${state(seller)}`, {
     parents: [{ text: 'Payments', href: '/console/payments' }, { text: 'Sellers', href: '/console/payments/sellers' }],
     about: id(name), actions: changes(seller, balance, headers) })}
-  ${figures({ 'Before delivery': money(balance.pending, currency), Payable: money(balance.payable, currency),
+  ${figures({ 'Not yet payable': money(balance.pending, currency), Payable: money(balance.payable, currency),
     'Paying out': money(balance.paying_out, currency),
     'Paid out': money(balance.paid_out, currency), Disputed: money(balance.disputed, currency) })}
   ${orders}${payouts}

@@ -4,12 +4,12 @@ import { action, invalid } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import { go, here, query } from '../../core/router.js';
 import {
-  badge, card, columns, empty, facts, figures, heading, html, id, money, nothing, source, table, tabs, time,
+  badge, card, columns, empty, facts, figures, heading, html, id, link, money, nothing, source, table, tabs, time,
   timeline,
 } from '../../core/ui.js';
 import {
-  RECEIVER, STATUS, accountField, amountColumn, amountField, metadataOf, outcome, page, status, statusFilter, to,
-  unlessZero,
+  RECEIVER, STATUS, VALUE_DATE, accountField, amountColumn, amountField, metadataOf, outcome, page, status,
+  statusFilter, to, unlessZero,
 } from './common.js';
 
 /**
@@ -37,6 +37,16 @@ const COLUMNS = [
   amountColumn('Amount'), STATUS, { label: 'Time', cell: (row) => time(row.time) }, ...PARTIES,
 ];
 
+/** @type {Column[]} */
+const HOLD_COLUMNS = [
+  { label: 'Hold', cell: (row) => id(row.hold_id, page.hold(row)) }, amountColumn('Remaining', 'remaining'),
+  STATUS, ...PARTIES, { label: 'Expires', cell: (row) => time(row.expires_at ?? 'never') },
+];
+
+/** A reference, as a link to all its movements. @param {Json} movement */
+const referenceOf = ({ reference }) => (
+  reference && link(url`/console/wallet/transfers?reference=${reference}`, reference));
+
 /** Completes the request of a transfer or a hold. @param {Json} values @param {string} key */
 async function payable(values, key) {
   const payer = await find(url`/v1/accounts/${values.from_account}`);
@@ -48,13 +58,14 @@ async function payable(values, key) {
 const partyFields = async (from, isReceiverOptional) => {
   const payer = await accountField({ name: 'from_account', label: 'From', value: from });
   return [payer, { ...payer, ...RECEIVER, value: '', optional: isReceiverOptional },
-    amountField({ hint: 'In the currency of the payer, such as 25.00' })];
+    amountField({ hint: 'In the currency of the payer, such as 25.00' }),
+    { name: 'reference', label: 'Reference', optional: true }];
 };
 
 export const transferAction = (from = '', style = 'primary') => action({
   label: 'Transfer', grant: from ? `wallet:write:${from}` : 'wallet:write', style,
   fields: async () => [...await partyFields(from, false),
-    { name: 'description', label: 'Description', optional: true }],
+    { name: 'description', label: 'Description', optional: true }, VALUE_DATE],
   async run(values, key) {
     const request = await payable(values, key);
     const answer = await send('POST', '/v1/transfers', request);
@@ -69,24 +80,30 @@ export const holdAction = (from = '', style = '') => action({
     type: 'number', optional: true, hint: 'A week by default; never with 0' }],
   async run(values, key) {
     const hold = await send('POST', '/v1/holds', await payable(values, key));
-    return { ...outcome(hold.status, 'hold', 'The hold is placed.'), href: page.hold({ ...values, hold_id: key }) };
+    return { ...outcome(hold.status, 'hold', 'The hold is placed.', 'HELD'),
+      href: page.hold({ ...values, hold_id: key }) };
   },
 });
 
 /** The API lists transfers oldest first, so the list starts at a recent time. */
-export function transferList() {
+export async function transferList() {
   const chosen = query('minutes');
   const minutes = Number(chosen) || DAY_MINUTES;
-  const from = chosen === 'all' ? undefined : new Date(Date.now() - minutes * MINUTE_MILLIS).toISOString();
+  const reference = query('reference');
+  const from = chosen === 'all' || reference ? undefined
+    : new Date(Date.now() - minutes * MINUTE_MILLIS).toISOString();
   const address = (/** @type {string} */ value) => here({ minutes: value, transfers_cursor: '' });
-  return list({
+  const holds = reference && (await find('/v1/transfers', { reference }))?.holds;
+  const transfers = await list({
     title: 'Transfers, oldest first', path: '/v1/transfers', member: 'transfers', columns: COLUMNS,
-    actions: tabs(PERIODS.map(([value, text]) => ({ text, href: address(value) })), address(chosen), 'Period'),
+    actions: reference ? nothing
+      : tabs(PERIODS.map(([value, text]) => ({ text, href: address(value) })), address(chosen), 'Period'),
     parameters: { from },
     filters: [{ name: 'account_id', label: 'Account' }, { name: 'transaction_id', label: 'Transfer id' },
       { name: 'reference', label: 'Reference' }, statusFilter('SUCCEEDED', 'REJECTED')],
     none: empty('No transfers in this period. Choose a longer one, or make a transfer.'),
   });
+  return [transfers, holds?.length > 0 ? card('Holds with this reference', table('Holds', HOLD_COLUMNS, holds)) : ''];
 }
 
 /** @param {Json} transfer */
@@ -96,7 +113,7 @@ const reverse = (transfer) => action({
   fields: [amountField({ optional: true, hint: 'All that is left by default' }),
     ...transfer.legs?.length > 1
       ? [{ name: 'leg', label: 'Leg', type: 'number', optional: true, hint: 'Required with an amount' }] : [],
-    { name: 'description', label: 'Reason', optional: true }],
+    { name: 'description', label: 'Reason', optional: true }, VALUE_DATE],
   async run(values, key) {
     const answer = await send('POST', url`/v1/transfers/${transfer.transaction_id}/reverse`, {
       ...values, transaction_id: key, from_account: transfer.from_account, hold_id: transfer.hold_id ?? undefined,
@@ -145,7 +162,7 @@ export async function transferPage({ name }) {
   ${columns(card('Transfer', facts({
     From: to('account', transfer.from_account), To: to('account', transfer.to_account), Time: time(transfer.time),
     'Rejected with': transfer.code && id(transfer.code), Description: transfer.description,
-    Reference: transfer.reference, 'Value date': transfer.value_date, Reversed: unlessZero(reversed, currency),
+    Reference: referenceOf(transfer), 'Value date': transfer.value_date, Reversed: unlessZero(reversed, currency),
     Reverses: transfer.reverses && opposite(transfer.reverses),
     Hold: transfer.hold_id && id(transfer.hold_id, page.hold(transfer)), ...metadataOf(transfer.metadata),
   })), steps && card('Phases', phases(steps)))}
@@ -162,8 +179,7 @@ export const holdList = (payer) => list({
   title: 'Open holds', path: '/v1/holds', member: 'holds', parameters: { account_id: payer },
   filters: payer ? [] : [{ name: 'account_id', label: 'Payer' }],
   none: empty('No open holds. Place one to reserve money for a later payment.'),
-  columns: [{ label: 'Hold', cell: (row) => id(row.hold_id, page.hold(row)) }, amountColumn('Remaining', 'remaining'),
-    STATUS, ...PARTIES, { label: 'Expires', cell: (row) => time(row.expires_at ?? 'never') }],
+  columns: HOLD_COLUMNS,
 });
 
 /** @param {string} path @param {Json} hold */
@@ -182,7 +198,7 @@ const holdChanges = (path, { from_account, to_account: receiver, remaining, curr
     label: 'Void', grant: `wallet:write:${from_account}`, style: 'danger',
     about: `Releases ${money(remaining, currency)} to ${from_account}.`,
     run: async (_, key) => outcome((await send('POST', `${path}/void`, { from_account, transaction_id: key })).status,
-      'void', 'The hold is voided.'),
+      'void', 'The hold is voided.', 'VOIDED'),
   }),
 ];
 
@@ -198,6 +214,7 @@ export async function holdPage({ name }) {
     Remaining: money(hold.remaining, currency) })}
   ${card('Details', facts({
     From: to('account', hold.from_account), To: to('account', hold.to_account) ?? 'Named by each capture',
+    Reference: referenceOf(hold),
     Time: time(hold.time), Expires: time(hold.expires_at ?? 'never'), 'Rejected with': hold.code && id(hold.code),
   }))}
   ${source(scoped, hold)}`;

@@ -8,7 +8,7 @@ import {
   badge, card, counted, empty, html, id, money, number, part, sectionHeading, source, table, time,
 } from '../../core/ui.js';
 import { accountList, accountPage, openAction } from './accounts.js';
-import { amountColumn, isZero, page, to } from './common.js';
+import { VALUE_DATE, amountColumn, isZero, page, to } from './common.js';
 import { PARTIES, holdAction, holdList, holdPage, transferAction, transferList, transferPage } from './transfers.js';
 
 /** @typedef {import('../../core/api.js').Json} Json */
@@ -47,19 +47,20 @@ const live = async () => card('Live events', html`${filters([{ name: 'account_id
 const isLate = (transfer) => Date.now() - Date.parse(transfer.time) > LATE_MILLIS;
 
 async function books() {
-  const path = '/v1/audit/trial-balance';
+  const day = query('value_date');
+  const path = withQuery('/v1/audit/trial-balance', { value_date: day, at_time: new Date(query('at')).toJSON() });
   const [balance, transit] = await Promise.all([get(path), get('/v1/audit/in-transit')]);
   const parts = balance.partitions.flatMap((/** @type {Json} */ { partition, currencies }) => (
     currencies.map((/** @type {Json} */ one) => ({ partition, ...one }))));
   const currency = { label: 'Currency', cell: (/** @type {Json} */ row) => id(row.currency) };
   const customers = amountColumn('Customers', 'posted_customers');
-  return html`${card('Trial balance', html`
+  return html`${card(day ? `Trial balance by value date, at the end of ${day}` : 'Trial balance', html`
     <p class="quiet">All balances of a currency and the money in transit add up to zero.</p>
     ${table('Trial balance', [currency, customers, amountColumn('In transit', 'in_transit'), amountColumn('Sum', 'sum'),
     { label: 'Result', cell: (row) => (isZero(row.sum) ? badge('balanced', 'good') : badge('not balanced', 'bad')) },
   ], balance.totals, empty('No accounts yet.'))}`,
   balance.balanced ? badge('balanced', 'good') : badge('not balanced', 'bad'))}
-  ${card('Money in transit', table('Money in transit', [
+  ${card('Money in transit now', table('Money in transit', [
     { label: 'Transfer', cell: (row) => id(row.transaction_id,
       page.transfer({ transaction_id: row.transaction_id, from_account: row.coordinator_account })) },
     amountColumn('Amount'), ...PARTIES,
@@ -72,6 +73,10 @@ async function books() {
   ], parts)) : ''}
   ${source(path, balance)}`;
 }
+
+/** The filters stay while the node refuses their values or builds its index. */
+const datedBooks = async () => [
+  filters([VALUE_DATE, { name: 'at', label: 'As booked until', type: 'datetime-local' }], 'Show'), await part(books)];
 
 /** A page of the section. @param {() => Promise<unknown>} content @param {() => unknown} [other] an action */
 const tab = (content, other = openAction) => async () => (
@@ -114,7 +119,7 @@ export const wallet = {
     { path: 'transfers', tab: 'Transfers', view: tab(transferList) },
     { path: 'holds', tab: 'Holds', view: tab(holdList, holdAction) },
     { path: 'events', tab: 'Live events', view: tab(live) },
-    { path: 'trial-balance', tab: 'Trial balance', view: tab(books) },
+    { path: 'trial-balance', tab: 'Trial balance', view: tab(datedBooks) },
     { path: 'accounts/:name', view: accountPage },
     { path: 'transfers/:name', view: transferPage },
     { path: 'holds/:name', view: holdPage },

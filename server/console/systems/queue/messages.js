@@ -189,6 +189,7 @@ export const produce = (topic) => action({
       if (error instanceof Problem && error.errors[0]?.pointer?.endsWith('/message_id')) return post({});
       throw error;
     });
+    if (result.dropped) return { message: 'The topic has the message already, from the first try.' };
     return { message: `The message has offset ${result.offset} in partition ${result.partition}.` };
   },
 });

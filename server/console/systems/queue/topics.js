@@ -1,10 +1,10 @@
 /** Topics: their list, and the tabs of one. */
-import { find, get, getToEdit, send } from '../../core/api.js';
+import { find, get, getToEdit, send, withQuery } from '../../core/api.js';
 import { action, invalid } from '../../core/forms.js';
 import { list } from '../../core/list.js';
 import {
-  badge, bytes, card, empty, facts, figures, heading, html, id, link, nothing, notice, number, part, source, table,
-  tabs, time,
+  badge, bytes, card, counted, empty, facts, figures, heading, html, id, link, nothing, notice, number, part, source,
+  table, tabs, time,
 } from '../../core/ui.js';
 import { groupPage, topicPage, topicPath } from './addresses.js';
 import { GROUP_COLUMNS, noGroups, withShares } from './groups.js';
@@ -15,12 +15,16 @@ import { partitionsOf, retained, sum } from './read.js';
 
 const GROUPS_MAX = 100;
 const RATE_MILLIS = 10_000;
+const GROUP = { name: 'group', label: 'Consumer group', optional: true, hint: 'By default all groups.' };
+const SETTINGS = ['cleanup.policy', 'delete.retention.ms', 'max.compaction.lag.ms', 'max.message.bytes',
+  'message.timestamp.type', 'min.cleanable.dirty.ratio', 'min.compaction.lag.ms', 'retention.bytes', 'retention.ms',
+  'segment.ms'];
 
 const sizeOf = (/** @type {Json[]} */ partitions) => bytes(sum(partitions, (row) => row.bytes));
 
-/** @param {string} topic */
-export async function hasDeadLetters(topic) {
-  const page = await find(`${topicPath(topic)}/dead-letters`, { limit: 1 });
+/** @param {string} topic @param {string} [consistency] */
+export async function hasDeadLetters(topic, consistency) {
+  const page = await find(`${topicPath(topic)}/dead-letters`, { limit: 1, consistency });
   return Boolean(page?.messages.length || page?.next_cursor);
 }
 
@@ -99,21 +103,43 @@ async function consumers(topic) {
       ${link('/console/queue/groups', 'See all groups')}`, 'warn')}`);
 }
 
+/**
+ * The result of a request that takes a limited number of dead letters.
+ * @param {string} topic @param {number} count @param {string} done
+ * @returns {Promise<import('../../core/forms.js').Result>}
+ */
+async function taken(topic, count, done) {
+  // A failed look must not make the dialog repeat the request.
+  const rest = await hasDeadLetters(topic, 'strong')
+    .then((hasMore) => (hasMore ? ' The topic has more.' : ''), () => ' The topic may have more.');
+  return { message: `${counted(count, 'dead letter is', 'dead letters are')} ${done}.${rest}`,
+    tone: count > 0 && !rest ? 'good' : 'warn' };
+}
+
+/** @param {string} topic */
+const discard = (topic) => action({
+  label: 'Discard', grant: `queue:operate:${topic}`, style: 'danger', fields: [GROUP],
+  about: 'Deletes up to 1,000 dead letters. They cannot be redriven afterwards.',
+  async run(values) {
+    const { deleted } = await send('DELETE', withQuery(`${topicPath(topic)}/dead-letters`, values));
+    return taken(topic, deleted, 'discarded');
+  },
+});
+
 /** @param {string} topic */
 const redrive = (topic) => action({
   label: 'Redrive', grant: `queue:operate:${topic}`, about: 'Delivers up to 1,000 dead letters to their groups again.',
-  fields: [{ name: 'reason', label: 'Reason' },
-    { name: 'group', label: 'Consumer group', optional: true, hint: 'By default all groups.' }],
+  fields: [{ name: 'reason', label: 'Reason' }, GROUP],
   async run(values) {
     const { redriven } = await send('POST', `${topicPath(topic)}/dead-letters/redrive`, values);
-    const message = `${number(redriven)} dead ${redriven === 1 ? 'letter is' : 'letters are'} redriven.`;
-    return { message, tone: redriven > 0 ? 'good' : 'warn' };
+    return taken(topic, redriven, 'redriven');
   },
 });
 
 /** @param {string} topic */
 const deadLetters = (topic) => list({
-  title: 'Oldest first', path: `${topicPath(topic)}/dead-letters`, member: 'messages', actions: redrive(topic),
+  title: 'Oldest first', path: `${topicPath(topic)}/dead-letters`, member: 'messages',
+  actions: [redrive(topic), discard(topic)],
   none: empty('No dead letters. A message becomes one when a group fails to acknowledge all its deliveries.'),
   columns: [...messageColumns(topic),
     { label: 'Group', cell: (row) => link(groupPage(row.group), row.group) },
@@ -133,6 +159,19 @@ const changes = (topic, settings, headers) => [
         .filter(([name, value]) => value !== settings[name]);
       await send('PUT', topicPath(topic), Object.fromEntries(changed), headers);
       return { message: 'The topic is saved.' };
+    },
+  }),
+  action({
+    label: 'Change a setting', grant: `queue:operate:${topic}`,
+    about: html`Changes one of ${link('/docs/topic-settings', 'Kafka\'s settings')}, and keeps the others.`,
+    fields: [{ name: 'name', label: 'Setting', suggestions: SETTINGS },
+      { name: 'value', label: 'Value', optional: true, hint: 'Empty restores the default.' }],
+    async run({ name, value = null }) {
+      const { config } = await send('PUT', topicPath(topic), { config: { [name]: value } }, headers);
+      if (!SETTINGS.includes(name)) return { message: `${name} is accepted, but may have no effect.`, tone: 'warn' };
+      // The node may take the nearest value that it supports.
+      const now = config?.[name] ?? value;
+      return { message: `${name} is ${now ?? 'at its default'}.`, tone: now === value ? 'good' : 'warn' };
     },
   }),
   action({

@@ -17,7 +17,7 @@ public final class Console {
     /** The first segments of the addresses that the page routes; {@code hotel} is an old one. */
     private static final Pattern SECTION =
             Pattern.compile("wallet|payments|hotels?|leaderboards|friends|places|queue|metrics|alerts"
-                    + "|webhooks|keys|cluster|search");
+                    + "|people|webhooks|keys|cluster|search");
 
     private static final Pattern FILE = Pattern.compile("(?:[a-z-]+/){0,2}[a-z-]+(?:\\.json)?\\.(\\w+)");
 
