@@ -1,16 +1,17 @@
 package io.windlass.edge.disk;
 
-import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.ports.FileMapping;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import net.openhft.chronicle.bytes.MappedBytesStore;
 import net.openhft.chronicle.bytes.MappedFile;
 import net.openhft.chronicle.bytes.SyncMode;
@@ -26,7 +27,7 @@ import net.openhft.chronicle.core.io.ReferenceOwner;
  * belong to the first thread that used it). Every copy and every lease holds a reference, so closing
  * lets them finish; Chronicle unmaps after the last one, on a background thread.
  */
-final class MappedView implements ReferenceOwner, MappingLease.Mapping, Closeable {
+final class MappedView implements ReferenceOwner, FileMapping, Closeable {
     private final Path file;
     private final MappedBytesStore store;
     private final long bytes;
@@ -107,7 +108,7 @@ final class MappedView implements ReferenceOwner, MappingLease.Mapping, Closeabl
             }
             raisePageFault(count);
         } catch (InternalError pageFault) {
-            throw new IOException("a mapped page of " + file + " has failed: the disk is full or broken", pageFault);
+            throw failed(pageFault);
         } finally {
             release();
         }
@@ -123,15 +124,30 @@ final class MappedView implements ReferenceOwner, MappingLease.Mapping, Closeabl
         Reference.reachabilityFence(new byte[0][count]);
     }
 
-    /** See {@link io.windlass.kernel.ports.DiskReader#slice}; for the thread that closes the view. */
-    Optional<ByteBuffer> slice(long offset, int count, MappingLease lease) {
-        if (bytes > wholePages(Integer.MAX_VALUE) || !lease.tryHold(this)) {
-            return Optional.empty();
+    private IOException failed(InternalError pageFault) {
+        return new IOException("a mapped page of " + file + " has failed: the disk is full or broken", pageFault);
+    }
+
+    /** For one thread at a time. */
+    @Override
+    public <T> T read(Function<ByteBuffer, T> reader) throws IOException {
+        if (!store.tryReserve(this)) {
+            throw new ClosedChannelException();
         }
-        if (whole == null) {
-            whole = store.toTemporaryDirectByteBuffer();
+        try {
+            if (whole == null) {
+                whole = store.toTemporaryDirectByteBuffer().slice(0, (int) bytes).order(ByteOrder.LITTLE_ENDIAN);
+            }
+            try {
+                return reader.apply(whole);
+            } finally {
+                raisePageFault(whole.position());
+            }
+        } catch (InternalError pageFault) {
+            throw failed(pageFault);
+        } finally {
+            release();
         }
-        return Optional.of(whole.slice((int) offset, count));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.windlass.edge.disk;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.ports.DiskReader;
-import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.ports.FileMapping;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -58,16 +58,24 @@ final class ReadingFile implements DiskReader {
         if (count == 0) {
             return 0;
         }
-        if (view.isEmpty()) {
-            view = Optional.of(underItsName(file, path -> MappedView.readOnly(path, bytes)));
-        }
-        view.get().read(offset, target, count);
+        view().read(offset, target, count);
         return count;
     }
 
     @Override
-    public Optional<ByteBuffer> slice(long offset, int count, MappingLease lease) {
-        return view.flatMap(mapping -> mapping.slice(offset, count, lease));
+    public Optional<FileMapping> mapping() throws IOException {
+        if (!channel.isOpen()) {
+            throw new ClosedChannelException();
+        }
+        boolean fitsBuffer = bytes > 0 && bytes <= MappedView.wholePages(Integer.MAX_VALUE);
+        return fitsBuffer ? Optional.of(view()) : Optional.empty();
+    }
+
+    private MappedView view() throws IOException {
+        if (view.isEmpty()) {
+            view = Optional.of(underItsName(file, path -> MappedView.readOnly(path, bytes)));
+        }
+        return view.get();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.windlass.base.client.Await;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.DiskFile;
 import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.FileMapping;
 import io.windlass.kernel.ports.MappingLease;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -57,15 +58,17 @@ class MappedFilesTest {
     @Test
     void aSliceOutlivesItsDeletedSegmentUntilTheLeaseEnds() throws IOException {
         ByteBuffer content = ByteBuffer.wrap(new byte[] {1, 2, 3});
+        FileMapping mapping;
         try (FileDisk disk = FileDisk.open(root);
                 MappingLease lease = new MappingLease(1)) {
             ByteBuffer slice;
             try (DiskFile file = disk.createWithoutSpares(SEGMENT, 2 * MIB);
                     DiskReader reader = disk.reader(SEGMENT)) {
                 file.writeCached(5_000, content.duplicate());
-                reader.readMapped(5_000, ByteBuffer.allocate(3));
-                slice = reader.slice(5_000, 3, lease).orElseThrow();
-                assertTrue(reader.slice(5_000, 3, lease).isEmpty());
+                mapping = reader.mapping().orElseThrow();
+                slice = mapping.read(all -> all.slice(5_000, 3));
+                assertTrue(lease.tryHold(mapping));
+                assertFalse(lease.tryHold(mapping));
                 assertFalse(lease.holdsClosedFile());
             }
             disk.delete(SEGMENT);
@@ -74,6 +77,7 @@ class MappedFilesTest {
             assertTrue(lease.holdsClosedFile());
         }
         Await.until(() -> !isMapped());
+        assertThrows(IOException.class, () -> mapping.read(all -> all.get(5_000)));
     }
 
     /** A page beyond the end of its file raises the signal of a full or broken disk. */
@@ -89,11 +93,20 @@ class MappedFilesTest {
                 for (int i = 0; i < 200_000; i++) {
                     view.write(0, buffer.clear());
                     view.read(0, buffer.clear(), count);
+                    readInPlace(view, 0, buffer);
                 }
                 assertThrows(IOException.class, () -> view.write(MIB - 8, buffer.clear()));
                 assertThrows(IOException.class, () -> view.read(MIB - 8, buffer.clear(), count));
+                assertThrows(IOException.class, () -> readInPlace(view, MIB - 8, buffer));
+                assertThrows(IOException.class, () -> readInPlace(view, MIB, buffer));
             }
         }
+    }
+
+    private static void readInPlace(FileMapping mapping, int at, ByteBuffer target) throws IOException {
+        mapping.read(all -> target.clear()
+                .put(0, all, at, target.capacity())
+                .putLong(0, all.get(at) + all.getLong(at) + all.slice(at, 8).getInt(1)));
     }
 
     private boolean isMapped() throws IOException {

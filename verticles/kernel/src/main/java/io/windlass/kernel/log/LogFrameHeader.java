@@ -2,8 +2,8 @@ package io.windlass.kernel.log;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -71,6 +71,8 @@ public record LogFrameHeader(
         /** Nothing: the sequences before its first one are skipped, see {@link RestoreGap}. Since format 4. */
         GAP(4);
 
+        private static final Kind[] ALL = values();
+
         private final byte code;
 
         Kind(int code) {
@@ -78,7 +80,12 @@ public record LogFrameHeader(
         }
 
         private static Optional<Kind> of(byte code) {
-            return Arrays.stream(values()).filter(kind -> kind.code == code).findFirst();
+            for (Kind kind : ALL) {
+                if (kind.code == code) {
+                    return Optional.of(kind);
+                }
+            }
+            return Optional.empty();
         }
     }
 
@@ -87,7 +94,7 @@ public record LogFrameHeader(
         return (BYTES + payloadBytes + ALIGNMENT - 1) & -ALIGNMENT;
     }
 
-    boolean holds(long sequence) {
+    public boolean holds(long sequence) {
         return firstSequence <= sequence && sequence < firstSequence + count;
     }
 
@@ -133,6 +140,11 @@ public record LogFrameHeader(
      * @return empty if no whole, undamaged frame of this format begins there
      */
     public static Optional<LogFrameHeader> read(ByteBuffer source, int at) {
+        return peek(source, at).filter(header -> isSound(source.slice(at, header.length), LogFrameHeader::checksum));
+    }
+
+    /** Like {@link #read}, but touches only the header, and so leaves the checksum unchecked. */
+    public static Optional<LogFrameHeader> peek(ByteBuffer source, int at) {
         if (source.limit() - at < BYTES) {
             return Optional.empty();
         }
@@ -140,8 +152,7 @@ public record LogFrameHeader(
         Optional<Kind> kind = Kind.of(source.get(at + 9));
         if (!isPlausible(length, source.limit() - at)
                 || source.get(at + 8) != FORMAT
-                || kind.isEmpty()
-                || source.getInt(at + Integer.BYTES) != checksum(source, at, length)) {
+                || kind.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new LogFrameHeader(
@@ -160,9 +171,15 @@ public record LogFrameHeader(
         return length >= BYTES && length % 8 == 0 && length <= available;
     }
 
-    private static int checksum(ByteBuffer frame, int start, int length) {
+    /** Whether a buffer with exactly one frame has the checksum that {@code crc32c} computes. */
+    public static boolean isSound(ByteBuffer frame, ToIntFunction<ByteBuffer> crc32c) {
+        return frame.order(ByteOrder.LITTLE_ENDIAN).getInt(Integer.BYTES)
+                == crc32c.applyAsInt(frame.slice(CHECKED_FROM, frame.capacity() - CHECKED_FROM));
+    }
+
+    private static int checksum(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(frame.duplicate().limit(start + length).position(start + CHECKED_FROM));
+        crc.update(bytes);
         return (int) crc.getValue();
     }
 }

@@ -1,8 +1,8 @@
 package io.windlass.kernel.log;
 
 import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.FileMapping;
 import io.windlass.kernel.ports.FrameLocation;
-import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.ports.ReadableDisk;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,12 +42,6 @@ public final class LogReader implements Closeable {
 
     private int loadedAt;
 
-    /** The lease for which the block was filled. Another one has its frames read and verified anew. */
-    private Optional<MappingLease> borrower = Optional.empty();
-
-    /** The frame at {@link #loadedAt}, if it is lent to the borrower. */
-    private Optional<Borrowed> lent = Optional.empty();
-
     /** The mark after the frame that was found last. */
     private History.Mark following = new History.Mark(0, new FrameLocation(0, 0), false);
 
@@ -77,9 +71,6 @@ public final class LogReader implements Closeable {
      */
     public record Frame(LogFrameHeader header, byte[] payload) {}
 
-    /** A verified frame whose payload the next read overwrites. */
-    public record Borrowed(LogFrameHeader header, ByteBuffer payload) {}
-
     /** A reader of one partition's log. */
     public LogReader(ReadableDisk disk, LogSettings settings) {
         this.disk = disk;
@@ -101,40 +92,25 @@ public final class LogReader implements Closeable {
         if (last.isPresent() && last.get().header.holds(sequence)) {
             return last.get();
         }
-        borrower = Optional.empty();
         LogFrameHeader header = find(index, from, sequence);
         last = Optional.of(new Frame(header, loadedPayload(header)));
         lastPlace = new FrameLocation(blockSegment, blockOffset + loadedAt);
         return last.get();
     }
 
-    /** Like {@link #read}, but leaves the payload in the reader's buffer. */
-    public Borrowed borrow(History index, long sequence, MappingLease lease) throws IOException {
-        if (!borrower.equals(Optional.of(lease))) {
-            borrower = Optional.of(lease);
-            blockSegment = -1;
-        }
-        if (blockSegment < 0 || lent.isEmpty() || !lent.get().header.holds(sequence)) {
-            LogFrameHeader header = find(index, index.before(sequence), sequence);
-            int bytes = header.length() - LogFrameHeader.BYTES;
-            lent = Optional.of(new Borrowed(header, block.slice(loadedAt + LogFrameHeader.BYTES, bytes)));
-        }
-        return lent.get();
+    /** The mapping of a segment, if it has one. Any later read may close it. */
+    public Optional<FileMapping> mapping(long segment) throws IOException {
+        return file(segment).mapping();
     }
 
-    /** A part of the payload that was just borrowed, as a {@link DiskReader#slice} if its file gives one. */
-    @SuppressWarnings("ByteBufferBackingArray") // A borrowed block is allocated, so it has no offset.
-    public Optional<ByteBuffer> slice(ByteBuffer part) {
-        if (part.array() != block.array()) {
-            return Optional.empty();
-        }
-        long offset = blockOffset + part.arrayOffset() + part.position();
-        return open.get(blockSegment).slice(offset, part.remaining(), borrower.orElseThrow());
+    /** A mark shortly before {@code sequence}, also if {@code from} is sparse. */
+    public History.Mark markNear(History.Mark from, long sequence) throws IOException {
+        return nearest(from.sparse() ? markBefore(from, sequence) : from, sequence);
     }
 
     /** Loads the valid frame that holds {@code sequence}. */
     private LogFrameHeader find(History index, History.Mark from, long sequence) throws IOException {
-        History.Mark mark = nearest(from.sparse() ? markBefore(from, sequence) : from, sequence);
+        History.Mark mark = markNear(from, sequence);
         FrameGate gate = new FrameGate(mark.firstSequence());
         long segment = mark.place().segment();
         long offset = mark.place().offset();
@@ -280,7 +256,6 @@ public final class LogReader implements Closeable {
      * @param committedTo the last frame of the segment that cannot be replaced any more
      */
     private LogFrameHeader load(long segment, long offset, long committedTo) throws IOException {
-        lent = Optional.empty();
         long at = offset - blockOffset;
         if (segment == blockSegment && offset <= blockCommittedTo && at >= 0 && at < block.limit()) {
             Optional<LogFrameHeader> there = LogFrameHeader.read(block, (int) at);
@@ -290,7 +265,7 @@ public final class LogReader implements Closeable {
             }
         }
         loadedAt = 0;
-        boolean hot = borrower.isPresent() || (0 < committedTo && committedTo < Long.MAX_VALUE);
+        boolean hot = 0 < committedTo && committedTo < Long.MAX_VALUE;
         fill(segment, offset, 0, BLOCK_BYTES, hot);
         int length = block.limit() < Integer.BYTES ? 0 : block.getInt(0);
         if (length > BLOCK_BYTES && length <= frameBytesMax()) {
@@ -308,10 +283,8 @@ public final class LogReader implements Closeable {
     private void fill(long segment, long offset, int present, int bytes, boolean hot) throws IOException {
         DiskReader file = file(segment);
         blockSegment = -1;
-        if (bytes > block.capacity() || (borrower.isPresent() && block.isDirect())) {
-            // Events are decoded in a borrowed block, which needs an array.
-            ByteBuffer other = borrower.isPresent() ? ByteBuffer.allocate(bytes) : ByteBuffer.allocateDirect(bytes);
-            block = other.order(ByteOrder.LITTLE_ENDIAN).put(0, block, 0, present);
+        if (bytes > block.capacity()) {
+            block = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN).put(0, block, 0, present);
         }
         block.limit(bytes).position(present);
         if (hot) {

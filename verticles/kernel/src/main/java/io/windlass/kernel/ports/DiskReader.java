@@ -29,12 +29,8 @@ public interface DiskReader extends Closeable {
      */
     int readMapped(long offset, ByteBuffer target) throws IOException;
 
-    /**
-     * The bytes that {@link #readMapped} has read, as a direct buffer over the mapping; empty if they have to be
-     * copied. It is valid until {@code lease} is closed, and only a system call may read it: an I/O error fails such a
-     * call, but can crash Java code.
-     */
-    default Optional<ByteBuffer> slice(long offset, int count, MappingLease lease) {
+    /** The file's mapping; empty if its bytes have to be copied. */
+    default Optional<FileMapping> mapping() throws IOException {
         return Optional.empty();
     }
 

@@ -4,22 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the mappings of some {@linkplain DiskReader#slice slices} alive, also after their files are closed or deleted.
+ * Keeps the mappings of some slices alive, also after their files are closed or deleted.
  * The one who creates it closes it when a socket has taken the slices. Any thread.
  */
 public final class MappingLease implements AutoCloseable {
-    private final List<Mapping> held = new ArrayList<>();
+    private final List<FileMapping> held = new ArrayList<>();
     private int room;
-
-    /** A mapping with a count of references. */
-    public interface Mapping {
-        void retain();
-
-        void release();
-
-        /** Whether its reader has closed the file, so that only leases keep it. */
-        boolean isClosed();
-    }
 
     /** A lease for a limited number of slices; with 0, readers copy everything. */
     public MappingLease(int slicesMax) {
@@ -27,7 +17,7 @@ public final class MappingLease implements AutoCloseable {
     }
 
     /** Retains the mapping of one slice; false if the lease is full or closed. */
-    public synchronized boolean tryHold(Mapping mapping) {
+    public synchronized boolean tryHold(FileMapping mapping) {
         if (room == 0) {
             return false;
         }
@@ -41,13 +31,13 @@ public final class MappingLease implements AutoCloseable {
 
     /** Whether it may be keeping the disk space of a deleted file. */
     public synchronized boolean holdsClosedFile() {
-        return held.stream().anyMatch(Mapping::isClosed);
+        return held.stream().anyMatch(FileMapping::isClosed);
     }
 
     @Override
     public synchronized void close() {
         room = 0;
-        held.forEach(Mapping::release);
+        held.forEach(FileMapping::release);
         held.clear();
     }
 }

@@ -1,12 +1,10 @@
 package io.windlass.kernel.query;
 
 import io.windlass.kernel.lineage.Ancestry;
-import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,21 +81,12 @@ public interface LoggedEvents<S> {
     long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader);
 
     /**
-     * Like {@link #readOn} for one event whose bytes go to a socket. Its buffers are valid until the next read.
+     * Finds an event where it lies in memory or in a mapped file, without reading its neighbours.
+     *
+     * @return empty if it has to be read with {@link #readOn}
      */
-    default Lender borrow(long sequence, MappingLease lease, Consumer<Logged<S>> reader) {
-        readOn(sequence, 1, type -> false, reader);
-        return part -> Optional.empty();
-    }
-
-    /** Shares the bytes of a borrowed event, until the next read. */
-    @FunctionalInterface
-    interface Lender {
-        /**
-         * A part of the event's buffers in one that lasts as long as the lease; empty if it has to be copied. A direct
-         * buffer is a {@link io.windlass.kernel.ports.DiskReader#slice}.
-         */
-        Optional<ByteBuffer> share(ByteBuffer part);
+    default Optional<BorrowedEvent> borrow(long sequence) {
+        return Optional.empty();
     }
 
     /** Makes a command from events, on the worker. */

@@ -7,7 +7,7 @@ import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
-import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.query.BorrowedEvent;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.zip.CRC32C;
 
@@ -43,6 +42,7 @@ public final class EventReader {
     private final NavigableMap<Long, Known> known = new TreeMap<>();
 
     private final RecentFrames recent;
+    private final MappedEvents mapped;
     private long knownBytes;
     private Piece newest = new Piece(0, 0, new byte[0]);
 
@@ -97,6 +97,7 @@ public final class EventReader {
         this.log = log;
         this.codec = codec;
         this.recent = new RecentFrames(codec);
+        this.mapped = new MappedEvents(log, codec);
     }
 
     /** Takes newly committed frames, whose events then need no disk. */
@@ -121,19 +122,12 @@ public final class EventReader {
     }
 
     /** See {@link LoggedEvents#borrow}. */
-    LoggedEvents.Lender borrow(History index, long sequence, MappingLease lease, Consumer<Dated> reader)
-            throws IOException {
+    Optional<BorrowedEvent> borrow(History index, long sequence) throws IOException {
         if (recent.holding(sequence).isPresent()) {
             // These frames never change, and their total size is bounded.
-            reader.accept(read(index, sequence));
-            return Optional::of;
+            return Optional.of(new BorrowedEvent.InHeap(read(index, sequence).event().event(), true));
         }
-        LogReader.Borrowed frame = log.borrow(index, sequence, lease);
-        Source source = Source.sharing(frame.payload());
-        codec.skip(source, sequence - frame.header().firstSequence());
-        reader.accept(
-                new Dated(codec.readShown(source), sequence, frame.header().timeNanos()));
-        return log::slice;
+        return mapped.borrow(index, sequence);
     }
 
     /** The time of the event with a committed sequence. */

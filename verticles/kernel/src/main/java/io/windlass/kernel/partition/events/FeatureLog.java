@@ -2,7 +2,7 @@ package io.windlass.kernel.partition.events;
 
 import io.windlass.kernel.lineage.Ancestry;
 import io.windlass.kernel.log.History;
-import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.query.BorrowedEvent;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
@@ -52,12 +52,9 @@ record FeatureLog<S>(
     }
 
     @Override
-    public Lender borrow(long sequence, MappingLease lease, Consumer<Logged<S>> reader) {
+    public Optional<BorrowedEvent> borrow(long sequence) {
         try {
-            return sequence < index.first()
-                    ? LoggedEvents.super.borrow(sequence, lease, reader)
-                    : events.borrow(
-                            index, sequence, lease, found -> typed(found).ifPresent(reader));
+            return sequence < index.first() ? kept.borrow(sequence) : events.borrow(index, sequence);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

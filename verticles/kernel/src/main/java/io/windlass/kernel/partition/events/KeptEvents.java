@@ -6,6 +6,7 @@ import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReadableDisk;
+import io.windlass.kernel.query.BorrowedEvent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,19 @@ final class KeptEvents {
             }
         }
         return read(sequence, max, isSkipped);
+    }
+
+    /** As {@link EventReader#borrow}, once a read has opened the files. */
+    Optional<BorrowedEvent> borrow(long sequence) throws IOException {
+        if (opened.isEmpty() || opened.get().index.before(sequence).place().segment() == 0) {
+            return Optional.empty();
+        }
+        try {
+            return opened.get().events.borrow(opened.get().index, sequence);
+        } catch (DamagedLogException e) {
+            // The read that follows opens the files anew.
+            return Optional.empty();
+        }
     }
 
     private EventReader.Row read(long sequence, int max, IntPredicate isSkipped) throws IOException {

@@ -5,6 +5,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
+import java.util.function.ToIntFunction;
 
 /**
  * A Kafka record batch of version 2. It is stored and served as received, except for the base
@@ -70,6 +71,13 @@ public record Batch(ByteBuffer bytes) {
                 && count() > 0
                 && bytes.getInt(LAST_DELTA) == count() - 1
                 && bytes.getInt(CRC) == checksum(bytes);
+    }
+
+    /** Whether a stored batch is whole and undamaged in all that readers get, by the checksum of {@code crc32c}. */
+    public boolean isIntact(ToIntFunction<ByteBuffer> crc32c) {
+        return wholeSize() == size()
+                && bytes.get(MAGIC) == VERSION
+                && bytes.getInt(CRC) == crc32c.applyAsInt(bytes.slice(ATTRIBUTES, size() - ATTRIBUTES));
     }
 
     private static int checksum(ByteBuffer bytes) {

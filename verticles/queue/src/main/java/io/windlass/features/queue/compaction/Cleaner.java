@@ -211,9 +211,7 @@ final class Cleaner implements LogJob<Topics> {
     private void clean(QueueLog log, BatchLocation place, Chunk open, long nowNanos) {
         LoggedBatch logged = log.batch(place);
         hasMetStub |= log.stored(place).batch().isStub();
-        long cleanedAt = log.event(place.sequence()) instanceof Compacted earlier
-                ? earlier.cause().pieces().get(place.part()).cleanedAtNanos()
-                : 0;
+        long cleanedAt = log.cleanedAtNanos(place);
         boolean keepsTombstones = cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
         BitSet kept = new BitSet();
         BitSet tombstones = new BitSet();

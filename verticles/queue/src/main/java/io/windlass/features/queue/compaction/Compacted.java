@@ -42,6 +42,11 @@ public record Compacted(Compact cause) implements BatchEvent {
     }
 
     @Override
+    public long cleanedAtNanos(BatchLocation place) {
+        return cause.pieces().get(place.part()).cleanedAtNanos();
+    }
+
+    @Override
     public boolean isRetained(RetainedMessages messages, long sequence) {
         return messages.has(cause.lane(), cause.extent().next().offset(), sequence);
     }

@@ -2,7 +2,6 @@ package io.windlass.features.queue.kafka;
 
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.EmptyBatches;
-import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
@@ -34,7 +33,7 @@ import java.util.function.Function;
 
 /**
  * Reads the batches of one log for a fetch. The index chooses them first; then one pass reads them
- * in log order, so that each frame is read once.
+ * in log order, so that each frame is found once.
  */
 final class FetchBatches {
     /** Bounds the time that one fetch takes from the partition's loop and from the log's reader. */
@@ -48,10 +47,7 @@ final class FetchBatches {
     private final List<Choice> choices = new ArrayList<>();
     private int batches;
 
-    /**
-     * The partitions with messages to fetch. They get equal shares, since they lie in the same
-     * frames, which would be read again for a partition that falls behind.
-     */
+    /** The partitions with messages to fetch. They get equal shares, so that they stay in the same files. */
     private int backlogs;
 
     private int bytes;
@@ -85,7 +81,7 @@ final class FetchBatches {
     /** A batch of the log, and its part of the answer. */
     private static final class Load {
         private final BatchLocation place;
-        private List<ByteBuffer> pieces = List.of();
+        private final List<ByteBuffer> pieces = new ArrayList<>(2);
         private long abortedProducer = Batch.NO_PRODUCER;
 
         Load(BatchLocation place) {
@@ -233,18 +229,20 @@ final class FetchBatches {
     }
 
     private Function<Topics, Finding<Topics>> load(QueueLog log) {
-        QueueLog borrowed = log.borrowing(lease);
         List<Load> all = new ArrayList<>(batches);
         choices.forEach(choice -> all.addAll(choice.loads));
         all.sort(Comparator.comparingLong(load -> load.place.sequence()));
         for (Load load : all) {
-            LoggedBatch stored = borrowed.stored(load.place);
-            if (load.place.isAborted() || EmptyBatches.isAbortMarker(stored.batch())) {
-                load.abortedProducer = stored.batch().producer();
+            QueueLog.Served served = isEmpty(load.place)
+                    ? new QueueLog.Served(log.stored(load.place).header(), List.of())
+                    : log.served(load.place, lease);
+            Batch start = served.start();
+            if (load.place.isAborted() || EmptyBatches.isAbortMarker(start)) {
+                load.abortedProducer = start.producer();
             }
-            load.pieces = isEmpty(load.place)
-                    ? List.of(EmptyBatches.until(stored.end()).bytes())
-                    : borrowed.pieces(stored);
+            Batch first = isEmpty(load.place) ? EmptyBatches.until(start.baseOffset() + start.offsets()) : start;
+            load.pieces.add(first.bytes());
+            load.pieces.addAll(served.rest());
         }
         Part part = new Part(choices.stream().map(FetchBatches::found).toList(), false);
         return rows -> Lookup.done(onFound, part);

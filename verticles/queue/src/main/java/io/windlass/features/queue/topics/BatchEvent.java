@@ -16,6 +16,11 @@ public interface BatchEvent extends QueueEvent {
         return List.of();
     }
 
+    /** The time at which compaction has cleaned the batch at {@code place}, or 0. */
+    default long cleanedAtNanos(BatchLocation place) {
+        return 0;
+    }
+
     /** Whether a lane may need the event at {@code sequence}. */
     boolean isRetained(RetainedMessages messages, long sequence);
 }
