@@ -103,17 +103,17 @@ class KafkaAdminIT {
 
     @ParameterizedTest
     @CsvSource({
-        "compression.type, gzip, producer",
+        "compression.type, gzip, gzip",
         "min.insync.replicas, 2, 1",
         "max.message.bytes, 50000000, 16777216",
-        "remote.storage.enable, true, false",
-        "local.retention.ms, 1000, -2",
+        "remote.storage.enable, true, true",
+        "local.retention.ms, 1000, 1000",
         "message.timestamp.after.max.ms, 1000, 9223372036854775807",
-        "leader.replication.throttled.replicas, *, ''",
-        "message.format.version, 2.8,",
-        "compression.zstd.level, 5,"
+        "leader.replication.throttled.replicas, *, *",
+        "message.format.version, 2.8, 2.8",
+        "compression.zstd.level, 5, 5"
     })
-    void aNewTopicShowsWhatIsDoneInPlaceOfAnUnsupportedSetting(String name, String wanted, String done)
+    void aSettingHasTheSameResultAtCreationAndLater(String name, String wanted, String done)
             throws Exception {
         admin.createTopics(List.of(
                         new NewTopic(name, 1, (short) 1).configs(Map.of(name, wanted, "retention.ms", "90000"))))
@@ -122,11 +122,13 @@ class KafkaAdminIT {
 
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         var config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
-        assertEquals(done, config.get(name) == null ? null : config.get(name).value());
+        assertEquals(done, config.get(name).value());
         assertEquals("90000", config.get("retention.ms").value());
         var set = new AlterConfigOp(new ConfigEntry(name, wanted), AlterConfigOp.OpType.SET);
-        assertRefused(
-                name, admin.incrementalAlterConfigs(Map.of(topic, List.of(set))).all());
+        var delete = new AlterConfigOp(new ConfigEntry(name, null), AlterConfigOp.OpType.DELETE);
+        admin.incrementalAlterConfigs(Map.of(topic, List.of(delete))).all().get();
+        admin.incrementalAlterConfigs(Map.of(topic, List.of(set))).all().get();
+        assertEquals(config, admin.describeConfigs(List.of(topic)).all().get().get(topic));
     }
 
     @ParameterizedTest

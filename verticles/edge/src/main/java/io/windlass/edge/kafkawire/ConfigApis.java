@@ -139,8 +139,8 @@ record ConfigApis<S>(Desk<S> desk) {
             throw Errors.INVALID_REQUEST.exception(
                     "only topics can be changed: nodes have their settings in windlass.yaml");
         }
-        List<TopicCatalog.Edit> edits = resource.edits.get();
-        new Replication(desk.reachable(items.call())).check(edits);
+        Replication replication = new Replication(desk.reachable(items.call()));
+        List<TopicCatalog.Edit> edits = resource.edits.get().stream().map(replication::lowered).toList();
         return desk.broker()
                 .change(
                         items.call().tenant(),

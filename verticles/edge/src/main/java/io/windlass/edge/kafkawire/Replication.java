@@ -4,7 +4,7 @@ import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A topic always has the replicas of its logs. A new one may ask for more; a change may not. */
+/** A topic always has the replicas of its logs, whatever a client asks for. */
 record Replication(WireNodes.Reachable nodes) {
 
     int replicas() {
@@ -30,21 +30,17 @@ record Replication(WireNodes.Reachable nodes) {
         }
     }
 
-    boolean exceedsMajority(TopicCatalog.Edit edit) {
+    private boolean exceedsMajority(TopicCatalog.Edit edit) {
         String value = edit.value().strip();
         return edit.name().equals(TopicCatalog.MIN_IN_SYNC)
                 && value.matches("\\+?[0-9]{1,18}")
                 && Long.parseLong(value) > majority();
     }
 
-    void check(List<TopicCatalog.Edit> edits) {
-        for (TopicCatalog.Edit edit : edits) {
-            if (exceedsMajority(edit)) {
-                throw Errors.INVALID_CONFIG.exception(edit.name()
-                        + " can be at most "
-                        + majority()
-                        + ": a message is acknowledged when most replicas have it");
-            }
-        }
+    /** Lowers {@code min.insync.replicas} to the replicas that really acknowledge a message. */
+    TopicCatalog.Edit lowered(TopicCatalog.Edit edit) {
+        return exceedsMajority(edit)
+                ? new TopicCatalog.Edit(edit.name(), edit.operation(), Integer.toString(majority()))
+                : edit;
     }
 }

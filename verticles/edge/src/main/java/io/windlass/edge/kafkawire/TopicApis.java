@@ -81,9 +81,7 @@ record TopicApis<S>(Desk<S> desk) {
         replication.checkFactor(topic.replicationFactor());
         List<TopicCatalog.Edit> edits = topic.configs().stream()
                 .map(one -> TopicCatalog.Edit.of(one.name(), Optional.ofNullable(one.value())))
-                .map(edit -> replication.exceedsMajority(edit)
-                        ? TopicCatalog.Edit.of(edit.name(), Optional.of(replication.majority()))
-                        : edit)
+                .map(replication::lowered)
                 .toList();
         return new Change(topic.name(), TopicCatalog.Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
     }

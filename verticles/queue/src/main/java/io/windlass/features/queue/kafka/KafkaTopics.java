@@ -33,8 +33,11 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     private static final List<Setting> SETTINGS =
             TopicSetting.ALL.stream().map(TopicSetting::shown).toList();
 
+    private final SharedTable.Source cluster;
+
     KafkaTopics(SharedTable.Source tables, Spreading spreading) {
         super(tables, spreading);
+        this.cluster = tables;
     }
 
     @Override
@@ -74,10 +77,7 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
                 wanted.mode(),
                 wanted.partitions(),
                 Optional.empty(),
-                wanted.edits().stream()
-                        .flatMap(edit ->
-                                wanted.mode() == Mode.CREATE ? TopicSetting.atCreation(edit).stream() : Stream.of(edit))
-                        .toList());
+                wanted.edits()).knownTo(cluster);
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spread());
     }
 

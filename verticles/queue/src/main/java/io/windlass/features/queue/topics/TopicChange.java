@@ -2,9 +2,11 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicConfig;
 import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.features.queue.state.topic.TopicSettings;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
 import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
@@ -31,11 +33,20 @@ public record TopicChange(
             if (!names.add(name)) {
                 return Optional.of(TopicSetting.refusal(name, "is given twice"));
             }
-            if (edit.value().length() > CHARS_MAX) {
+            if (edit.value().length() > TopicConfig.VALUE_CHARS_MAX) {
                 return Optional.of(TopicSetting.refusal(name, "has too long a value"));
             }
         }
         return Optional.empty();
+    }
+
+    /** The change as every node of the cluster can decide it. */
+    public TopicChange knownTo(SharedTable.Source cluster) {
+        if (cluster.writes(5) || fault().isPresent()) {
+            return this;
+        }
+        List<Edit> known = edits.stream().flatMap(edit -> TopicSetting.inFormat4(edit).stream()).toList();
+        return new TopicChange(id, mode, partitions, maxDeliveries, known);
     }
 
     /**

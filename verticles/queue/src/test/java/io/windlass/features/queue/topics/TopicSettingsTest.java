@@ -11,6 +11,7 @@ import io.windlass.features.queue.kafka.KafkaBroker;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Topic;
+import io.windlass.features.queue.state.topic.TopicSetting;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
@@ -31,9 +32,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicSettingsTest {
     private static final long HOUR = 3_600_000;
@@ -130,11 +133,38 @@ class TopicSettingsTest {
         "max.compaction.lag.ms,4",
         "remote.storage.enable,maybe"
     })
-    void aSettingThatWouldNotBeObeyedIsRefusedByName(String name, String value) {
+    void aWrongSettingIsRefusedByName(String name, String value) {
         Answer answer = change(Mode.CREATE, set("min.compaction.lag.ms", 5), set(name, value));
 
         assertTrue(assertInstanceOf(Malformed.class, answer).detail().contains(name), answer.toString());
         assertEquals(List.of(), topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zstd", "true", "-2", "5", "50000000", "0:1,1:1", "compact"})
+    void everySettingHasOneRuleAtCreationLaterAndByHttp(String value) {
+        for (TopicCatalog.Setting setting : broker.settings()) {
+            boolean isTaken = change(Mode.CREATE, set(setting.name(), value)) instanceof Answer.Accepted;
+            Map<String, String> created = isTaken ? config() : Map.of();
+            shop.remove("orders");
+            change(Mode.CREATE);
+
+            assertEquals(isTaken, change(Mode.ALTER, set(setting.name(), value)) instanceof Answer.Accepted, setting.name());
+            assertEquals(created, config());
+            change(Mode.REPLACE);
+            shop.put("orders", "config", Map.of(setting.name(), value));
+            assertEquals(created, config());
+            shop.remove("orders");
+        }
+    }
+
+    @Test
+    void duringAnUpgradeALeaderGetsOnlyWhatItsReleaseTakes() {
+        List<Edit> known = Stream.of(set("compression.zstd.level", 5), set("max.message.bytes", 50_000_000))
+                .flatMap(edit -> TopicSetting.inFormat4(edit).stream())
+                .toList();
+
+        assertEquals(List.of(set("max.message.bytes", 16_777_216)), known);
     }
 
     @Test

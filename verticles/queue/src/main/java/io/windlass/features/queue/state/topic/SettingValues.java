@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,12 +68,20 @@ record SettingValues(String type, String wanted, Function<String, Optional<Strin
                         .map(items -> String.join(",", items)));
     }
 
-    /** The one value with which a feature of Kafka is off. */
-    static SettingValues only(String type, String value, String why) {
+    static SettingValues any(String type) {
         return new SettingValues(
                 type,
-                (value.isEmpty() ? "empty" : value) + ": " + why,
-                text -> Optional.of(value).filter(text::equalsIgnoreCase));
+                "a text of at most " + TopicConfig.VALUE_CHARS_MAX + " characters",
+                text -> Optional.of(text).filter(one -> one.length() <= TopicConfig.VALUE_CHARS_MAX));
+    }
+
+    /** Takes the same numbers, and stores {@code max} for a higher one. */
+    SettingValues atMost(long max) {
+        return storedAs(number -> Long.toString(Math.min(Long.parseLong(number), max)));
+    }
+
+    SettingValues storedAs(UnaryOperator<String> stored) {
+        return new SettingValues(type, wanted, text -> reader.apply(text).map(stored));
     }
 
     /** The different items of a list with commas. */

@@ -12,6 +12,9 @@ import java.util.Optional;
 public record TopicConfig(List<Entry> entries) implements Document {
     public static final TopicConfig NONE = new TopicConfig(List.of());
 
+    /** Room for a list of throttled replicas. With it, the changes of 200 topics still fit a frame. */
+    public static final int VALUE_CHARS_MAX = 1_000;
+
     /** A hundred years stand for no limit, so that a time plus the retention fits a long. */
     private static final long FOREVER_MILLIS = 36_525 * 86_400_000L;
 

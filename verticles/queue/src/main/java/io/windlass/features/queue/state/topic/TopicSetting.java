@@ -8,14 +8,14 @@ import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A setting of topics, under Kafka's name. A value is obeyed or refused, except {@link #atCreation}.
+ * A setting of topics, under Kafka's name. It takes the same values at creation and later. A value that
+ * promises more than the queue does is lowered to what it does, and the topic's description shows that.
  *
  * @param usual the default value
- * @param isForHttp whether it changes what the queue does. The others are taken only
- *     with values that are true of the queue anyway
+ * @param isForHttp whether it changes what the queue does. The others are only stored and shown
  */
 public record TopicSetting(String name, String usual, SettingValues values, boolean isForHttp, String about) {
     private static final String NEVER = Long.toString(Long.MAX_VALUE);
@@ -68,27 +68,33 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
     static final TopicSetting MESSAGE_BYTES = obeyed(
             "max.message.bytes",
             Integer.toString(Batch.BYTES_MAX),
-            SettingValues.ints(0, Unpacker.BYTES_MAX),
+            SettingValues.ints(0, Integer.MAX_VALUE).atMost(Unpacker.BYTES_MAX),
             "The size of the largest batch.");
 
     private static final SettingValues INTS = SettingValues.ints(0, Integer.MAX_VALUE);
-    private static final String UNCHECKED = "timestamps are not checked";
-    private static final String UNTIERED = "there is no tiered storage";
-    private static final String UNTHROTTLED = "replication is not throttled by topic";
+    private static final String UNCHANGED = "Batches are stored as their producer has made them.";
+    private static final String UNTIERED = "There is no tiered storage: the nodes keep all messages.";
+    private static final String UNTHROTTLED = "Replication is not throttled by topic.";
 
-    /** Kafka's features that the queue lacks, as {@code name=value}. */
-    private static final Pattern MISSING = Pattern.compile(String.join(
-            "|",
-            "compression[.]type=(uncompressed|gzip|snappy|lz4|zstd)",
-            "compression[.](gzip|lz4|zstd)[.]level=-?[0-9]+",
-            "message[.]format[.]version=.+",
-            "message[.]timestamp[.](before|after|difference)[.]max[.]ms=[0-9]+",
-            "remote[.](storage[.]enable|log[.]copy[.]disable|log[.]delete[.]on[.]disable)=(?i:true|false)",
-            "local[.]retention[.](ms|bytes)=-?[0-9]+",
-            "(leader|follower)[.]replication[.]throttled[.]replicas=.+"));
+    /** The settings of Kafka's features that the queue lacks. */
+    private static final List<TopicSetting> MISSING = List.of(
+            met("compression.type", "producer", SettingValues.oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"), UNCHANGED),
+            met("compression.gzip.level", "-1", SettingValues.ints(-1, 9), UNCHANGED),
+            met("compression.lz4.level", "9", SettingValues.ints(1, 17), UNCHANGED),
+            met("compression.zstd.level", "3", SettingValues.ints(-131_072, 22), UNCHANGED),
+            met("message.format.version", "3.0-IV1", SettingValues.any("STRING"), UNCHANGED),
+            unchecked("message.timestamp.before.max.ms"),
+            unchecked("message.timestamp.after.max.ms"),
+            unchecked("message.timestamp.difference.max.ms"),
+            met("remote.storage.enable", "false", SettingValues.FLAG, UNTIERED),
+            met("remote.log.copy.disable", "false", SettingValues.FLAG, UNTIERED),
+            met("remote.log.delete.on.disable", "false", SettingValues.FLAG, UNTIERED),
+            met("local.retention.ms", "-2", SettingValues.longs(-2), UNTIERED),
+            met("local.retention.bytes", "-2", SettingValues.longs(-2), UNTIERED),
+            met("leader.replication.throttled.replicas", "", SettingValues.any(SettingValues.LIST), UNTHROTTLED),
+            met("follower.replication.throttled.replicas", "", SettingValues.any(SettingValues.LIST), UNTHROTTLED));
 
-    /** All settings. */
-    public static final List<TopicSetting> ALL = List.of(
+    private static final List<TopicSetting> PRESENT = List.of(
             RETENTION_MILLIS,
             RETENTION_BYTES,
             CLEANUP_POLICY,
@@ -121,16 +127,10 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
             ofFiles("segment.index.bytes", "10485760", INTS),
             ofFiles("index.interval.bytes", "4096", INTS),
             ofFiles("file.delete.delay.ms", "60000", SettingValues.longs(0)),
-            ofFiles("preallocate", "false", SettingValues.FLAG),
-            fixed("compression.type", "STRING", "producer", "batches are stored as their producer has compressed them"),
-            fixed("message.timestamp.before.max.ms", "LONG", NEVER, UNCHECKED),
-            fixed("message.timestamp.after.max.ms", "LONG", NEVER, UNCHECKED),
-            fixed("message.timestamp.difference.max.ms", "LONG", NEVER, UNCHECKED),
-            fixed("remote.storage.enable", "BOOLEAN", "false", UNTIERED),
-            fixed("local.retention.ms", "LONG", "-2", UNTIERED),
-            fixed("local.retention.bytes", "LONG", "-2", UNTIERED),
-            fixed("leader.replication.throttled.replicas", SettingValues.LIST, "", UNTHROTTLED),
-            fixed("follower.replication.throttled.replicas", SettingValues.LIST, "", UNTHROTTLED));
+            ofFiles("preallocate", "false", SettingValues.FLAG));
+
+    /** All settings. */
+    public static final List<TopicSetting> ALL = Stream.concat(PRESENT.stream(), MISSING.stream()).toList();
 
     private static TopicSetting obeyed(String name, String usual, SettingValues values, String about) {
         return new TopicSetting(name, usual, values, true, about);
@@ -148,28 +148,23 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
         return met(name, usual, values, "Tunes the files of Kafka; here topics share the files of a log.");
     }
 
-    private static TopicSetting fixed(String name, String type, String value, String why) {
-        return met(name, value, SettingValues.only(type, value, why), "Fixed: " + why + ".");
+    private static TopicSetting unchecked(String name) {
+        return met(name, NEVER, SettingValues.longs(0).storedAs(any -> NEVER), "Timestamps are not checked.");
     }
 
     public static Optional<TopicSetting> named(String name) {
         return ALL.stream().filter(one -> one.name.equals(name)).findFirst();
     }
 
-    /**
-     * The part of an edit that the queue can obey. Kafka's programs create their topics with settings that it lacks, so
-     * the topic gets the default or the largest size, and its description shows that.
-     */
-    public static Optional<TopicCatalog.Edit> atCreation(TopicCatalog.Edit edit) {
-        String value = edit.value().strip();
-        if (edit.name().equals(MESSAGE_BYTES.name)
-                && SettingValues.ints(Unpacker.BYTES_MAX, Integer.MAX_VALUE)
-                        .reader()
-                        .apply(value)
-                        .isPresent()) {
-            return Optional.of(TopicCatalog.Edit.of(edit.name(), Optional.of(Unpacker.BYTES_MAX)));
+    /** The part of an edit that a leader of 0.4.0 takes: it lowers no size, and refuses the missing features. */
+    public static Optional<TopicCatalog.Edit> inFormat4(TopicCatalog.Edit edit) {
+        TopicSetting setting = named(edit.name()).orElseThrow();
+        Optional<String> value = setting.values.reader().apply(edit.value().strip());
+        boolean isSet = edit.operation() == TopicCatalog.Operation.SET;
+        if (MISSING.contains(setting) && (value.isPresent() || !isSet)) {
+            return Optional.empty();
         }
-        return MISSING.matcher(edit.name() + "=" + value).matches() ? Optional.empty() : Optional.of(edit);
+        return Optional.of(isSet && value.isPresent() ? TopicCatalog.Edit.of(edit.name(), value) : edit);
     }
 
     /** The setting as the Kafka port shows it. */
