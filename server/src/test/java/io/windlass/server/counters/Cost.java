@@ -13,6 +13,7 @@ enum Cost {
     SINGLE_TRANSFER_ALLOCATED(16_500, 15),
     ZINCRBY_ALLOCATED(3_220, 15),
     STREAMED_EVENT_ALLOCATED(790, 15),
+    FETCHED_BATCH_ALLOCATED(3_900, 15),
 
     // The log of a node, without the headers of frames.
     LOCAL_TRANSFER_LOG_BYTES(96, 1),

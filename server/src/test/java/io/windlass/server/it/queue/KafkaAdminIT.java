@@ -113,8 +113,7 @@ class KafkaAdminIT {
         "message.format.version, 2.8, 2.8",
         "compression.zstd.level, 5, 5"
     })
-    void aSettingHasTheSameResultAtCreationAndLater(String name, String wanted, String done)
-            throws Exception {
+    void aSettingHasTheSameResultAtCreationAndLater(String name, String wanted, String done) throws Exception {
         admin.createTopics(List.of(
                         new NewTopic(name, 1, (short) 1).configs(Map.of(name, wanted, "retention.ms", "90000"))))
                 .all()

@@ -10,10 +10,13 @@ import io.windlass.server.it.harness.RunningServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -78,6 +81,38 @@ class KafkaLimitsIT {
         }
         try (RunningServer node = launch.startReady()) {
             readInAGroup(node);
+        }
+    }
+
+    @Test
+    void whateverIsBelowTheLimitOfItsTopicIsTakenAndReadAgain(@TempDir Path directory) throws Exception {
+        List<String> sent = new ArrayList<>(Collections.nCopies(10, "h".repeat(150_000)));
+        try (RunningServer node =
+                        Launch.on(directory).with("queue.port=" + port).startReady();
+                Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", servers));
+                RawFetcher consumer = new RawFetcher(port)) {
+            node.client()
+                    .put(Clicks.TOPIC, "{\"config\":{\"max.message.bytes\":1000000}}")
+                    .expect(201);
+            String body = sent.stream()
+                    .collect(Collectors.joining("\"},{\"value\":\"", "{\"messages\":[{\"value\":\"", "\"}]}"));
+            node.client().post(Clicks.TOPIC + "/messages", body).expect(200);
+            long time = 4_000_000_000_000L;
+            String value = "k".repeat(17_000_000);
+            for (String codec : List.of("gzip", "snappy", "lz4", "zstd")) {
+                Map<String, Object> settings =
+                        Map.of("bootstrap.servers", servers, "compression.type", codec, "max.request.size", 20 << 20);
+                try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                    producer.send(new ProducerRecord<>("clicks", 0, ++time, codec, value))
+                            .get();
+                    sent.add(value);
+                }
+            }
+
+            assertTrue(sent.equals(consumer.readAll()));
+            TopicPartition clicks = new TopicPartition("clicks", 0);
+            var newest = admin.listOffsets(Map.of(clicks, OffsetSpec.forTimestamp(time)));
+            assertEquals(13, newest.partitionResult(clicks).get().offset());
         }
     }
 

@@ -17,19 +17,19 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** A consumer of the clicks with a small receive buffer, which reads its answers only when it is told to. */
-final class RawFetcher implements AutoCloseable {
+public final class RawFetcher implements AutoCloseable {
     private static final short VERSION = 11;
     private static final RequestHeader HEADER = new RequestHeader(ApiKeys.FETCH, VERSION, "test", 1);
 
     private final Socket socket = new Socket();
 
-    RawFetcher(int port) throws IOException {
+    public RawFetcher(int port) throws IOException {
         socket.setReceiveBufferSize(1 << 16);
         socket.setSoTimeout(60_000);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
-    void ask(long offset) throws IOException {
+    public void ask(long offset) throws IOException {
         var partition =
                 new FetchRequestData.FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(4 << 20);
         var topic = new FetchRequestData.FetchTopic().setTopic("clicks").setPartitions(List.of(partition));
@@ -43,7 +43,7 @@ final class RawFetcher implements AutoCloseable {
     }
 
     /** The values of the next answer, whose checksums must be right; none after a refusal. */
-    List<String> read() throws IOException {
+    public List<String> read() throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         var answer =
                 (FetchResponse) AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), HEADER);
@@ -59,7 +59,7 @@ final class RawFetcher implements AutoCloseable {
     }
 
     /** The values from the first one on, up to the end or a refusal. */
-    List<String> readAll() throws IOException {
+    public List<String> readAll() throws IOException {
         List<String> values = new ArrayList<>();
         do {
             ask(values.size());

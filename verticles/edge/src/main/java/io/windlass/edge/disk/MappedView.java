@@ -136,7 +136,9 @@ final class MappedView implements ReferenceOwner, FileMapping, Closeable {
         }
         try {
             if (whole == null) {
-                whole = store.toTemporaryDirectByteBuffer().slice(0, (int) bytes).order(ByteOrder.LITTLE_ENDIAN);
+                whole = store.toTemporaryDirectByteBuffer()
+                        .slice(0, (int) bytes)
+                        .order(ByteOrder.LITTLE_ENDIAN);
             }
             try {
                 return reader.apply(whole);

@@ -140,7 +140,8 @@ record ConfigApis<S>(Desk<S> desk) {
                     "only topics can be changed: nodes have their settings in windlass.yaml");
         }
         Replication replication = new Replication(desk.reachable(items.call()));
-        List<TopicCatalog.Edit> edits = resource.edits.get().stream().map(replication::lowered).toList();
+        List<TopicCatalog.Edit> edits =
+                resource.edits.get().stream().map(replication::lowered).toList();
         return desk.broker()
                 .change(
                         items.call().tenant(),

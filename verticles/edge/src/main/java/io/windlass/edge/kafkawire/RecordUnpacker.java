@@ -49,6 +49,14 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
                 Compression.of(CompressionType.forId(codec)).build().wrapForOutput(packed, RecordBatch.MAGIC_VALUE_V2);
         return new BufferedOutputStream(records) {
             @Override
+            public synchronized void write(byte[] bytes, int from, int count) throws IOException {
+                if (packed.position() > PACKED_BYTES_MAX) {
+                    throw new IOException("the compressed records exceed " + PACKED_BYTES_MAX + " bytes");
+                }
+                super.write(bytes, from, count);
+            }
+
+            @Override
             public void close() throws IOException {
                 super.close();
                 target.write(packed.buffer().array(), 0, packed.position());

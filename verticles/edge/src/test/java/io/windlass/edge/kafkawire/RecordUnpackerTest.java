@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.CompressionType;
 import org.apache.kafka.common.record.MemoryRecords;
@@ -43,6 +45,20 @@ class RecordUnpackerTest {
         assertTrue(unpacker.bufferBytes(SNAPPY, bytes(twoGigabytes)) > Integer.MAX_VALUE);
         assertTrue(unpacker.bufferBytes(SNAPPY, bytes(head + "00000005" + twoGigabytes)) > Integer.MAX_VALUE);
         assertThrows(IOException.class, () -> unpacker.bufferBytes(SNAPPY, bytes(head + "1fffffff00")));
+    }
+
+    @Test
+    void compressionStopsOnceItsResultIsTooLargeForABatch() throws IOException {
+        byte[] noise = new byte[1 << 20];
+        new Random(1).nextBytes(noise);
+
+        try (OutputStream records = unpacker.pack(SNAPPY, OutputStream.nullOutputStream())) {
+            assertThrows(IOException.class, () -> {
+                for (int i = 0; i < 20; i++) {
+                    records.write(noise);
+                }
+            });
+        }
     }
 
     private static ByteBuffer bytes(String hex) {

@@ -150,9 +150,7 @@ public record LogFrameHeader(
         }
         int length = source.getInt(at);
         Optional<Kind> kind = Kind.of(source.get(at + 9));
-        if (!isPlausible(length, source.limit() - at)
-                || source.get(at + 8) != FORMAT
-                || kind.isEmpty()) {
+        if (!isPlausible(length, source.limit() - at) || source.get(at + 8) != FORMAT || kind.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new LogFrameHeader(

@@ -283,8 +283,13 @@ public final class LogReader implements Closeable {
     private void fill(long segment, long offset, int present, int bytes, boolean hot) throws IOException {
         DiskReader file = file(segment);
         blockSegment = -1;
+        if (offset > file.bytes()) {
+            throw new DamagedLogException(settings.path(segment), offset, "the file ends before a committed entry");
+        }
         if (bytes > block.capacity()) {
-            block = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN).put(0, block, 0, present);
+            block = ByteBuffer.allocateDirect(bytes)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .put(0, block, 0, present);
         }
         block.limit(bytes).position(present);
         if (hot) {

@@ -125,7 +125,8 @@ public final class EventReader {
     Optional<BorrowedEvent> borrow(History index, long sequence) throws IOException {
         if (recent.holding(sequence).isPresent()) {
             // These frames never change, and their total size is bounded.
-            return Optional.of(new BorrowedEvent.InHeap(read(index, sequence).event().event(), true));
+            return Optional.of(
+                    new BorrowedEvent.InHeap(read(index, sequence).event().event(), true));
         }
         return mapped.borrow(index, sequence);
     }

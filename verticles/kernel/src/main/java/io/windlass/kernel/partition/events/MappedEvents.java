@@ -59,7 +59,9 @@ final class MappedEvents {
 
     /** See {@link LoggedEvents#borrow}. */
     Optional<BorrowedEvent> borrow(History index, long sequence) throws IOException {
-        if (last.isEmpty() || !last.get().header.holds(sequence) || last.get().mapping.isClosed()) {
+        if (last.isEmpty()
+                || !last.get().header.holds(sequence)
+                || last.get().mapping.isClosed()) {
             History.Mark mark = log.markNear(index.before(sequence), sequence);
             last = log.mapping(mark.place().segment())
                     .flatMap(mapping -> attempt(mapping, file -> find(mapping, file, mark, sequence)));
@@ -150,7 +152,8 @@ final class MappedEvents {
         public <T> Optional<T> read(Check check, Function<Event<?>, T> reader) {
             return attempt(frame.mapping, file -> {
                 if (event.isEmpty()) {
-                    event = Optional.of(codec.readShown(Source.sharing(frame.event(file, index))).event());
+                    event = Optional.of(codec.readShown(Source.sharing(frame.event(file, index)))
+                            .event());
                 }
                 return event.filter(one -> check.passes(one, MappedEvents.this::checksum) || verify(file))
                         .map(reader);

@@ -8,8 +8,14 @@ import java.nio.ByteBuffer;
 
 /** Decompresses the records of Kafka's batches, within a part of the memory budget. Any thread. */
 public interface Unpacker {
-    /** The most bytes that the records of one batch may have once they are decompressed. */
+    /** The most bytes of a batch as it is stored, and of any part of it that is decompressed into memory. */
     int BYTES_MAX = 16 << 20;
+
+    /** The most bytes of a batch once it is decompressed. They are read as a stream, so this bounds the work. */
+    int UNPACKED_BYTES_MAX = 128 << 20;
+
+    /** Room for {@link #BYTES_MAX} that a codec fails to compress. */
+    int PACKED_BYTES_MAX = BYTES_MAX + (1 << 20);
 
     /** Supports no codec. */
     Unpacker NONE = new Plain(new MemoryPool("batches", 4L * BYTES_MAX));
@@ -21,7 +27,10 @@ public interface Unpacker {
      */
     InputStream open(int codec, ByteBuffer packed) throws IOException;
 
-    /** Opens a stream that compresses into {@code target}; closing it writes the rest. */
+    /**
+     * Opens a stream that compresses into {@code target}; closing it writes the rest. It may fail once the result
+     * exceeds {@link #PACKED_BYTES_MAX}.
+     */
     OutputStream pack(int codec, OutputStream target) throws IOException;
 
     /**

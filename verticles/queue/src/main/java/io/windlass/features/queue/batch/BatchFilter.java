@@ -1,19 +1,22 @@
 package io.windlass.features.queue.batch;
 
-import io.windlass.base.check.Invariant;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.Optional;
 
 /** Removes records from batches. The others keep their bytes, their offsets and their codec. */
 public final class BatchFilter {
     private BatchFilter() {}
 
-    /** A copy with the records whose indexes are in {@code kept}. */
-    public static Batch keep(Batch batch, BitSet kept, Unpacker unpacker) throws BatchException {
+    /**
+     * A copy with the records whose indexes are in {@code kept}; empty if it would be too large, because their producer
+     * compresses much better than the node.
+     */
+    public static Optional<Batch> keep(Batch batch, BitSet kept, Unpacker unpacker) throws BatchException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.write(batch.bytes().array(), batch.bytes().arrayOffset(), Batch.HEAD);
         try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker);
@@ -26,9 +29,9 @@ public final class BatchFilter {
                     reader.skip();
                 }
             }
-        } catch (IOException e) {
-            throw new Invariant("records could not be compressed", e);
+        } catch (IOException tooLarge) {
+            return Optional.empty();
         }
-        return Batch.sealed(ByteBuffer.wrap(all.toByteArray()).putInt(Batch.COUNT, kept.cardinality()));
+        return Optional.of(Batch.sealed(ByteBuffer.wrap(all.toByteArray()).putInt(Batch.COUNT, kept.cardinality())));
     }
 }

@@ -26,7 +26,8 @@ public final class BatchWriter {
         return new BatchWriter(bytesMax).all(messages);
     }
 
-    private static int bytesMax(KeyedValue message) {
+    /** An upper bound of the bytes that a message adds to a batch. */
+    public static int bytesMax(KeyedValue message) {
         int bytes = MESSAGE_BYTES + length(message.key()) + length(message.value());
         for (KeyedValue.Header header : message.headers()) {
             // A char takes at most three bytes in UTF-8.

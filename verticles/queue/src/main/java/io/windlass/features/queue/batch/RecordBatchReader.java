@@ -65,13 +65,10 @@ public final class RecordBatchReader implements AutoCloseable {
      * @return the highest timestamp of the records
      */
     public static long check(Batch batch, Unpacker unpacker) throws BatchException {
-        int bytesMax = batch.size() > Batch.BYTES_MAX ? Unpacker.BYTES_MAX : messageBytesMax(unpacker);
         long maxMillis = -1;
         try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker)) {
             for (int index = 0; index < batch.count(); index++) {
-                if (reader.next() > bytesMax) {
-                    throw BatchException.tooLarge("a message", bytesMax);
-                }
+                reader.next();
                 maxMillis = Math.max(maxMillis, reader.check());
             }
             if (!reader.in.isAtEnd()) {
@@ -89,6 +86,10 @@ public final class RecordBatchReader implements AutoCloseable {
             throw BatchException.invalid("the offsets of the records are not consecutive");
         }
         int keyBytes = length();
+        if (keyBytes > Unpacker.BYTES_MAX) {
+            // Compaction holds a key in memory.
+            throw BatchException.tooLarge("a key", Unpacker.BYTES_MAX);
+        }
         hasKeys &= keyBytes >= 0;
         in.skip(keyBytes);
         in.skip(length());
@@ -108,8 +109,8 @@ public final class RecordBatchReader implements AutoCloseable {
         if (length < 0) {
             throw BatchException.invalid("a record has a negative length");
         }
-        if (length > Unpacker.BYTES_MAX) {
-            throw BatchException.tooLarge("a batch", Unpacker.BYTES_MAX);
+        if (length > Unpacker.UNPACKED_BYTES_MAX) {
+            throw BatchException.tooLarge("a batch", Unpacker.UNPACKED_BYTES_MAX);
         }
         end = in.position() + (int) length;
         index++;
@@ -162,10 +163,15 @@ public final class RecordBatchReader implements AutoCloseable {
         in.skip(end - in.position());
     }
 
+    /** The timestamp of the current record. */
+    public long timestampMillis() throws BatchException {
+        readHead();
+        return batch.hasAppendTime() ? batch.maxTimestampMillis() : timeMillis;
+    }
+
     /** Decodes the current record. */
     public KeyedValue message() throws BatchException {
-        readHead();
-        long time = batch.hasAppendTime() ? batch.maxTimestampMillis() : timeMillis;
+        long time = timestampMillis();
         Optional<ByteBuffer> key = bytes();
         Optional<ByteBuffer> value = bytes();
         List<KeyedValue.Header> headers = new ArrayList<>();

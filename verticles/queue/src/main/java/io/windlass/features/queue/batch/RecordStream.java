@@ -121,8 +121,8 @@ final class RecordStream implements AutoCloseable {
         } catch (IOException | RuntimeException | StackOverflowError e) {
             throw BatchException.undecodable(e);
         }
-        if (before + end > Unpacker.BYTES_MAX) {
-            throw BatchException.tooLarge("a batch", Unpacker.BYTES_MAX);
+        if (before + end > Unpacker.UNPACKED_BYTES_MAX) {
+            throw BatchException.tooLarge("a batch", Unpacker.UNPACKED_BYTES_MAX);
         }
         return end > 0;
     }

@@ -74,11 +74,15 @@ final class Cleaner implements LogJob<Topics> {
     /** Proves that the format of the log has fragments. */
     private boolean hasMetStub;
 
+    /** Whether this pass may have kept a batch whole, with older messages whose tombstones must then stay too. */
+    private boolean mayHaveLeftOlder;
+
     /** Takes the memory of a pass over the messages that were appended by {@code oldNanos}. */
     Cleaner(Unpacker unpacker, Topics rows, TopicPartition lane, long oldNanos) {
         this.unpacker = unpacker;
         this.id = lane.id();
         this.begun = rows.compactions.of(lane);
+        this.mayHaveLeftOlder = begun.running().exists();
         this.oldNanos = oldNanos;
         this.tombstoneNanos = BatchLocation.nanos(rows.configs.of(id.topic()).deleteRetentionMillis());
         this.mapLimit = begun.running().exists() ? begun.running().mappedEnd() : rows.stableEnd(lane);
@@ -212,7 +216,7 @@ final class Cleaner implements LogJob<Topics> {
         LoggedBatch logged = log.batch(place);
         hasMetStub |= log.stored(place).batch().isStub();
         long cleanedAt = log.cleanedAtNanos(place);
-        boolean keepsTombstones = cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
+        boolean keepsTombstones = mayHaveLeftOlder || cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
         BitSet kept = new BitSet();
         BitSet tombstones = new BitSet();
         boolean isWhole = scan(logged, place, (index, offset, record) -> {
@@ -236,9 +240,11 @@ final class Cleaner implements LogJob<Topics> {
 
     private LoggedBatch rest(LoggedBatch logged, BitSet kept) {
         try {
-            return kept.cardinality() == logged.batch().count()
-                    ? logged
-                    : new LoggedBatch(logged.offset(), BatchFilter.keep(logged.batch(), kept, unpacker));
+            Optional<Batch> rest = kept.cardinality() == logged.batch().count()
+                    ? Optional.of(logged.batch())
+                    : BatchFilter.keep(logged.batch(), kept, unpacker);
+            mayHaveLeftOlder |= rest.isEmpty();
+            return new LoggedBatch(logged.offset(), rest.orElse(logged.batch()));
         } catch (BatchException e) {
             throw new Invariant("a batch could be read only once", e);
         }

@@ -1,6 +1,7 @@
 package io.windlass.features.queue.http;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.BatchWriter;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.topic.Spreading;
@@ -80,12 +81,15 @@ public record SendRequest(
         }
         return Plan.submit(
                 topic.route(),
-                new Send(topic, parts(contents, i -> messages.get(i).partitionOf(contents.get(i), count, nowNanos))));
+                new Send(
+                        topic,
+                        parts(found, contents, i -> messages.get(i).partitionOf(contents.get(i), count, nowNanos))));
     }
 
     /** The batches of the messages; {@code partitionOf} takes the index of one. */
-    List<Send.Part> parts(List<KeyedValue> contents, IntUnaryOperator partitionOf) {
-        Parts parts = new Parts();
+    List<Send.Part> parts(FindTopic.Found found, List<KeyedValue> contents, IntUnaryOperator partitionOf) {
+        int limit = found.batchBytesMax() == 0 ? Batch.BYTES_MAX : found.batchBytesMax();
+        Parts parts = new Parts(Math.min(limit, LongText.BYTES_MAX));
         for (int i = 0; i < contents.size(); i++) {
             parts.add(i, partitionOf.applyAsInt(i), messages.get(i), contents.get(i));
         }
@@ -96,10 +100,15 @@ public record SendRequest(
     private static final class Parts {
         private final List<Part> all = new ArrayList<>();
         private final Map<Integer, Part> newest = new HashMap<>();
+        private final int bytesMax;
+
+        Parts(int bytesMax) {
+            this.bytesMax = bytesMax;
+        }
 
         void add(int index, int partition, NewMessage message, KeyedValue content) {
             Part last = newest.get(partition);
-            if (last == null || !last.takes(message, content)) {
+            if (last == null || !last.takes(message, content, bytesMax)) {
                 last = new Part(partition, message);
                 newest.put(partition, last);
                 all.add(last);
@@ -118,21 +127,21 @@ public record SendRequest(
         private final NewMessage first;
         private final List<Integer> indexes = new ArrayList<>();
         private final List<KeyedValue> contents = new ArrayList<>();
-        private int bytes;
+        private int bytes = Batch.HEAD;
 
         Part(int partition, NewMessage first) {
             this.partition = partition;
             this.first = first;
         }
 
-        boolean takes(NewMessage message, KeyedValue content) {
-            return !first.isAlone() && !message.isAlone() && bytes + content.bytes() <= LongText.BYTES_MAX;
+        boolean takes(NewMessage message, KeyedValue content, int bytesMax) {
+            return !first.isAlone() && !message.isAlone() && bytes + BatchWriter.bytesMax(content) <= bytesMax;
         }
 
         void add(int index, KeyedValue content) {
             indexes.add(index);
             contents.add(content);
-            bytes += content.bytes();
+            bytes += BatchWriter.bytesMax(content);
         }
 
         Send.Part made() {

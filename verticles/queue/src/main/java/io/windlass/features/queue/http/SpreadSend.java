@@ -58,7 +58,7 @@ record SpreadSend(
         IntUnaryOperator logOf =
                 partition -> spread.index(spread.route(request.topic(), found.ranges(), partition), logs);
         Map<Integer, List<Send.Part>> byLog = new LinkedHashMap<>();
-        for (Send.Part part : request.parts(contents, chosen::get)) {
+        for (Send.Part part : request.parts(found, contents, chosen::get)) {
             byLog.computeIfAbsent(logOf.applyAsInt(part.partition()), none -> new ArrayList<>())
                     .add(part);
         }

@@ -56,9 +56,7 @@ public enum QueueRejection implements Rejection {
     /** Two clients poll different topics under one member id, which would rebalance endlessly. */
     MEMBER_DOUBLED(1_817, 409, Retry.NEVER, "Another consumer uses this member id with a different subscription"),
 
-    /**
-     * A compressed message that was stored with more memory, or unchecked by an earlier version.
-     */
+    /** A message of Kafka's clients does not fit the memory for decoding. */
     MESSAGE_TOO_LARGE(
             1_818,
             413,

@@ -21,13 +21,26 @@ import java.util.function.Supplier;
 
 /** Looks a topic up. */
 public record FindTopic(Topic.Id id) implements RowLookup<Topics, Optional<FindTopic.Found>> {
-    /** A topic, and whether its partitions are spread over the logs. */
+    /**
+     * A topic, and whether its partitions are spread over the logs.
+     *
+     * @param batchBytesMax its {@code max.message.bytes}; 0 from another node before format 5
+     */
     public record Found(
-            Topic topic, boolean isSpread, @Since(4) List<Range> ranges) {}
+            Topic topic,
+            boolean isSpread,
+            @Since(4) List<Range> ranges,
+            @Since(5) int batchBytesMax) {}
 
     @Override
     public Optional<Found> read(Topics rows, Moment now) {
-        return rows.topics.find(id).map(topic -> new Found(topic, rows.spreads.has(topic), rows.spreads.ranges(topic)));
+        return rows.topics
+                .find(id)
+                .map(topic -> new Found(
+                        topic,
+                        rows.spreads.has(topic),
+                        rows.spreads.ranges(topic),
+                        rows.configs.of(topic).maxMessageBytes()));
     }
 
     /** Asks the topic's home, which refuses if the topic is missing. */

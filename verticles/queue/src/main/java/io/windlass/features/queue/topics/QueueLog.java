@@ -154,7 +154,8 @@ public final class QueueLog implements IndexNode.Reader {
     private <T> T read(BatchLocation place, Function<LoggedBatch, T> reader) {
         return read(
                 place.sequence(),
-                (event, crc32c) -> event instanceof Sent && isIntact(batchIn(event, place).batch(), place, crc32c),
+                (event, crc32c) ->
+                        event instanceof Sent && isIntact(batchIn(event, place).batch(), place, crc32c),
                 event -> reader.apply(batchIn(event, place)));
     }
 
@@ -177,7 +178,8 @@ public final class QueueLog implements IndexNode.Reader {
 
     private static LoggedBatch batchIn(Event<?> event, BatchLocation place) {
         return event instanceof Sent sent
-                ? new LoggedBatch(place.offset(), sent.cause().parts().get(place.part()).batch())
+                ? new LoggedBatch(
+                        place.offset(), sent.cause().parts().get(place.part()).batch())
                 : ((BatchEvent) event).batch(place);
     }
 
@@ -193,8 +195,10 @@ public final class QueueLog implements IndexNode.Reader {
     private Event<Topics> event(long sequence) {
         List<Event<Topics>> found = new ArrayList<>();
         log.readOn(sequence, 1, type -> false, one -> found.add(one.event()));
-        return found.stream().findFirst().orElseThrow(() -> new RefusedException(new Unavailable(
-                Unavailable.Reason.REPLICA_BEHIND,
-                "these messages have expired, and the node is" + " catching up: try again")));
+        return found.stream()
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(new Unavailable(
+                        Unavailable.Reason.REPLICA_BEHIND,
+                        "these messages have expired, and the node is" + " catching up: try again")));
     }
 }

@@ -1,14 +1,14 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.batch.Batch;
+import io.windlass.features.queue.batch.BatchException;
 import io.windlass.features.queue.batch.LoggedBatch;
+import io.windlass.features.queue.batch.RecordBatchReader;
 import io.windlass.features.queue.state.TimeBounds;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.index.LaneIndex;
 import io.windlass.features.queue.state.topic.BatchLocation;
 import io.windlass.features.queue.state.topic.TopicPartition;
 import io.windlass.kernel.query.Finding;
-import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record TimeSearch(Unpacker unpacker, TopicPartition.Id lane, long timeMillis, Ending then) {
     private static final int BATCHES_MAX = 256;
-    private static final int BYTES_WANTED = 1 << 20;
+    private static final int SCANNED_BYTES_MAX = 1 << 20;
 
     /** A message that was found. */
     public record Hit(long offset, long timeMillis) {}
@@ -82,52 +82,68 @@ public record TimeSearch(Unpacker unpacker, TopicPartition.Id lane, long timeMil
         long arrivalNanos = run.arrivalNanos(timeMillis);
         LaneIndex byArrival = rows.indexes.since(found, arrivalNanos);
         LaneIndex byOffset = rows.indexes.from(found, offset, BATCHES_MAX);
-        return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
+        return QueueLog.trace(log -> {
             long arrived = byArrival
-                    .since(reader.log(), arrivalNanos)
+                    .since(log, arrivalNanos)
                     .map(BatchLocation::offset)
                     .orElse(run.to());
             if (arrived > offset) {
                 return later -> from(later, Math.min(arrived, run.to()));
             }
-            Scan scan = new Scan(reader, timeMillis, offset);
-            byOffset.walk(reader.log(), offset, place -> place.offset() < run.to() && scan.visit(place));
+            Scan scan = new Scan(log, unpacker, timeMillis, offset);
+            byOffset.walk(log, offset, place -> place.offset() < run.to() && scan.visit(place));
             // A walk that has met no batch has passed the rest of the run.
             long next = scan.next > offset ? scan.next : run.to();
             return later -> scan.hit.isPresent() ? then.with(later, scan.hit) : from(later, next);
         });
     }
 
-    /** Looks at consecutive batches, and decodes those whose header does not rule them out. */
+    /** Looks at consecutive batches, and at the timestamps of those whose header does not rule them out. */
     private static final class Scan {
-        private final MessageDecoder reader;
+        private final QueueLog log;
+        private final Unpacker unpacker;
         private final long timeMillis;
         private Optional<Hit> hit = Optional.empty();
         private long next;
         private int batches;
+        private long bytes;
 
-        Scan(MessageDecoder reader, long timeMillis, long offset) {
-            this.reader = reader;
+        Scan(QueueLog log, Unpacker unpacker, long timeMillis, long offset) {
+            this.log = log;
+            this.unpacker = unpacker;
             this.timeMillis = timeMillis;
             this.next = offset;
         }
 
         /** Returns whether the next batch is wanted. */
         boolean visit(BatchLocation place) {
-            LoggedBatch logged = reader.log().batch(place);
-            Batch batch = logged.batch();
-            long end = logged.end();
+            LoggedBatch stored = log.stored(place);
+            long maxMillis = stored.batch().maxTimestampMillis();
             // Earlier versions stored batches that left their highest timestamp out.
-            boolean isOlder = batch.maxTimestampMillis() >= 0 && batch.maxTimestampMillis() < timeMillis;
-            next = Math.max(next, isOlder ? end : reader.read(place, Math.max(next, place.offset()), this::look));
-            return hit.isEmpty() && next >= end && !reader.isFull() && ++batches < BATCHES_MAX;
+            if (place.isVisible() && (maxMillis < 0 || maxMillis >= timeMillis)) {
+                hit = search(log.batch(place));
+            }
+            next = Math.max(next, stored.end());
+            return hit.isEmpty() && bytes < SCANNED_BYTES_MAX && ++batches < BATCHES_MAX;
         }
 
-        private boolean look(long offset, KeyedValue message) {
-            if (message.timeMillis() >= timeMillis) {
-                hit = Optional.of(new Hit(offset, message.timeMillis()));
+        /** A batch that an earlier version has stored unchecked ends where it is damaged. */
+        private Optional<Hit> search(LoggedBatch logged) {
+            try (RecordBatchReader records = new RecordBatchReader(logged.batch(), unpacker)) {
+                for (int left = logged.batch().count(); left > 0; left--) {
+                    bytes += records.next();
+                    long offset = logged.offset() + records.offsetDelta();
+                    if (offset >= next && records.timestampMillis() >= timeMillis) {
+                        return Optional.of(new Hit(offset, records.timestampMillis()));
+                    }
+                    records.skip();
+                }
+            } catch (BatchException unreadable) {
+                if (unreadable.isTooLarge()) {
+                    throw new QueueLog.RefusedException(unreadable.refusal());
+                }
             }
-            return hit.isEmpty();
+            return Optional.empty();
         }
     }
 }

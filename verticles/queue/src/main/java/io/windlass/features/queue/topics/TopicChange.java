@@ -45,7 +45,9 @@ public record TopicChange(
         if (cluster.writes(5) || fault().isPresent()) {
             return this;
         }
-        List<Edit> known = edits.stream().flatMap(edit -> TopicSetting.inFormat4(edit).stream()).toList();
+        List<Edit> known = edits.stream()
+                .flatMap(edit -> TopicSetting.inFormat4(edit).stream())
+                .toList();
         return new TopicChange(id, mode, partitions, maxDeliveries, known);
     }
 

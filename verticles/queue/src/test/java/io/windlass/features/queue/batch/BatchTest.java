@@ -66,10 +66,10 @@ class BatchTest {
     }
 
     @Test
-    void aBatchOrAMessageThatExpandsTooFarIsRefused() {
-        assertEquals("", check(Batches.gzipped(Batches.of(16, 1_000_000, 0), 16)));
-        assertEquals("command-too-large", check(Batches.gzipped(Batches.of(17, 1_000_000, 0), 17)));
-        assertEquals("command-too-large", check(Batches.gzipped(Batches.of(1, 3_000_000, 0), 1)));
+    void aCompressedBatchIsCheckedAsAStreamUpToItsLimit() {
+        assertEquals("", check(Batches.gzipped(Batches.of(1, 8_000_000, 0), 1)));
+        assertEquals("", check(Batches.gzippedMegabytes(134)));
+        assertEquals("command-too-large", check(Batches.gzippedMegabytes(135)));
     }
 
     /** The code of the refusal; empty if there is none. */

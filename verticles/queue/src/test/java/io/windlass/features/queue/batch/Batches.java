@@ -1,6 +1,7 @@
 package io.windlass.features.queue.batch;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -79,6 +81,35 @@ public final class Batches {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return announcing(all, count);
+    }
+
+    /** A compressed batch of messages of a million zeros each, which is never in memory as a whole. */
+    public static Batch gzippedMegabytes(int count) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        all.write(of(1, 0, 0).bytes().array(), 0, Batch.HEAD);
+        // The last zero is the count of headers.
+        byte[] value = new byte[1_000_001];
+        try (GZIPOutputStream records = new GZIPOutputStream(all)) {
+            for (int index = 0; index < count; index++) {
+                byte[] head = varints(0, 0, index, -1, value.length - 1);
+                records.write(varints(head.length + value.length));
+                records.write(head);
+                records.write(value);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return announcing(all, count);
+    }
+
+    private static byte[] varints(int... numbers) {
+        Sink sink = new Sink(32);
+        IntStream.of(numbers).forEach(sink::zigzag);
+        return sink.toBytes();
+    }
+
+    private static Batch announcing(ByteArrayOutputStream all, int count) {
         ByteBuffer batch = ByteBuffer.wrap(all.toByteArray());
         batch.putInt(Batch.LENGTH, all.size() - Batch.AFTER_LENGTH).putShort(Batch.ATTRIBUTES, (short) 1);
         return summed(batch.putInt(Batch.COUNT, count).putInt(Batch.LAST_DELTA, count - 1));

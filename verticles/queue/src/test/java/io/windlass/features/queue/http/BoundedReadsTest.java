@@ -86,10 +86,11 @@ class BoundedReadsTest {
 
     @Test
     void aSoundBatchThatExpandsBeyondTheLimitIsNeverSkipped() {
-        shop.store("orders", Batches.gzipped(Batches.of(20, 1_000_000, 0), 20));
+        shop.store("orders", Batches.gzippedMegabytes(140));
         shop.send("orders", "value", "small");
 
-        assertEquals("message-too-large {\"offset\":18}", shop.read("orders", 0, "offset", "18"));
+        assertEquals(List.of(18L), offsets(shop.read("orders", 0, "offset", "18", "limit", "1")));
+        assertEquals("message-too-large {\"offset\":138}", shop.read("orders", 0, "offset", "138"));
     }
 
     private static List<Long> offsets(String answer) {

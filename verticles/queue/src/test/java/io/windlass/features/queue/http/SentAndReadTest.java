@@ -12,12 +12,14 @@ import io.windlass.features.queue.topics.ClaimMessageIds;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,30 @@ class SentAndReadTest {
 
         assertEquals("message-id-taken {\"partition\":1}", send(logs, 2));
         assertTrue(send(logs, 1).startsWith("DONE"));
+    }
+
+    @Seeds(20)
+    void messagesBelowTheLimitOfTheirTopicAreTakenInAnyList(long seed) {
+        Random random = new Random(seed);
+        int limit = 100 + random.nextInt(10_000 >> random.nextInt(8));
+        CalledGroup<Topics> logs = random.nextBoolean() ? spread() : whole();
+        logs.call("PUT /v1/topics/{topic}", "topic", "orders", "config", Map.of("max.message.bytes", (long) limit));
+        List<Map<String, Object>> messages = random.ints(60, 0, limit - 70)
+                .mapToObj(bytes -> Map.<String, Object>of("value", "x".repeat(bytes), "partition", bytes % 3L))
+                .toList();
+
+        String answer = JsonText.of(logs.call(SEND, "topic", "orders", "messages", messages));
+
+        assertEquals(61, answer.split("offset", -1).length, answer);
+        List<?> tooLarge = List.of(Map.of(), Map.of("value", "x".repeat(limit)));
+        assertTrue(JsonText.of(logs.call(SEND, "topic", "orders", "messages", tooLarge))
+                .startsWith("batch-too-large"));
+    }
+
+    private static CalledGroup<Topics> whole() {
+        CalledGroup<Topics> logs = CalledGroup.of(new QueueFeature(Unpacker.NONE), 1);
+        logs.call("PUT /v1/topics/{topic}", "topic", "orders", "partitions", 3L);
+        return logs;
     }
 
     private static CalledGroup<Topics> spread() {

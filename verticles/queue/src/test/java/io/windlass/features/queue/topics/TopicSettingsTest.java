@@ -32,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,13 +151,24 @@ class TopicSettingsTest {
             shop.remove("orders");
             change(Mode.CREATE);
 
-            assertEquals(isTaken, change(Mode.ALTER, set(setting.name(), value)) instanceof Answer.Accepted, setting.name());
+            assertEquals(
+                    isTaken, change(Mode.ALTER, set(setting.name(), value)) instanceof Answer.Accepted, setting.name());
             assertEquals(created, config());
             change(Mode.REPLACE);
             shop.put("orders", "config", Map.of(setting.name(), value));
             assertEquals(created, config());
             shop.remove("orders");
         }
+    }
+
+    @Test
+    void aLongListOfReplicasIsStoredAndCannotGrowBeyondItsLimit() {
+        String name = "leader.replication.throttled.replicas";
+        String replicas = IntStream.range(100, 266).mapToObj(i -> i + ":1").collect(Collectors.joining(","));
+        change(Mode.CREATE, set(name, replicas));
+
+        assertInstanceOf(Malformed.class, change(Mode.ALTER, new Edit(name, Operation.APPEND, "999:1")));
+        assertEquals(Map.of(name, replicas), config());
     }
 
     @Test

@@ -78,7 +78,11 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
 
     /** The settings of Kafka's features that the queue lacks. */
     private static final List<TopicSetting> MISSING = List.of(
-            met("compression.type", "producer", SettingValues.oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"), UNCHANGED),
+            met(
+                    "compression.type",
+                    "producer",
+                    SettingValues.oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"),
+                    UNCHANGED),
             met("compression.gzip.level", "-1", SettingValues.ints(-1, 9), UNCHANGED),
             met("compression.lz4.level", "9", SettingValues.ints(1, 17), UNCHANGED),
             met("compression.zstd.level", "3", SettingValues.ints(-131_072, 22), UNCHANGED),
@@ -130,7 +134,8 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
             ofFiles("preallocate", "false", SettingValues.FLAG));
 
     /** All settings. */
-    public static final List<TopicSetting> ALL = Stream.concat(PRESENT.stream(), MISSING.stream()).toList();
+    public static final List<TopicSetting> ALL =
+            Stream.concat(PRESENT.stream(), MISSING.stream()).toList();
 
     private static TopicSetting obeyed(String name, String usual, SettingValues values, String about) {
         return new TopicSetting(name, usual, values, true, about);
