@@ -3,10 +3,13 @@ package io.windlass.edge.external.redis;
 import io.vertx.core.Vertx;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Response;
+import io.windlass.base.wire.Id128;
 import io.windlass.edge.external.redis.RedisMasters.Keyed;
 import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +89,16 @@ final class RedisFollowings implements RedisChannels.Listener {
                         if (places.get(i).get(0) != null) {
                             told(keys.get(i), places.get(i).get(0));
                         }
+                        loaded(keys.get(i));
                     }
                 });
+    }
+
+    private synchronized void loaded(String key) {
+        Followed followed = all.get(key);
+        if (followed != null) {
+            followed.reader().loaded.add(followed.thing().key());
+        }
     }
 
     @Override
@@ -124,8 +135,20 @@ final class RedisFollowings implements RedisChannels.Listener {
     private final class Inbox implements Positions.Following {
         private final Queue<Update> waiting = new LinkedBlockingQueue<>(UPDATES_MAX);
 
+        /** The things whose stored location the partition has not taken yet. Used on its loop. */
+        private final Set<Id128> loading = new HashSet<>();
+
+        /** Those of them that Redis has answered for. */
+        private final List<Id128> loaded = new ArrayList<>();
+
+        @Override
+        public boolean isLoading(Id128 thing) {
+            return loading.contains(thing);
+        }
+
         @Override
         public void add(Trails.Thing thing) {
+            loading.add(thing.key());
             synchronized (RedisFollowings.this) {
                 all.put(text.key(thing), new Followed(thing, this));
                 added.add(text.key(thing));
@@ -134,6 +157,7 @@ final class RedisFollowings implements RedisChannels.Listener {
 
         @Override
         public void remove(Trails.Thing thing) {
+            loading.remove(thing.key());
             remove(text.key(thing));
         }
 
@@ -151,6 +175,10 @@ final class RedisFollowings implements RedisChannels.Listener {
 
         @Override
         public void take(BiConsumer<Trails.Thing, Trails.Location> reader) {
+            synchronized (RedisFollowings.this) {
+                loaded.forEach(loading::remove);
+                loaded.clear();
+            }
             for (Update told = waiting.poll(); told != null; told = waiting.poll()) {
 
                 reader.accept(told.thing(), told.step());
